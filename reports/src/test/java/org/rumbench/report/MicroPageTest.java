@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rumbench.result.CacheState;
@@ -16,6 +17,12 @@ import org.rumbench.result.micro.MicroRun;
 class MicroPageTest {
   private static MicroResult put(String design, double nanos, double error, MicroFork... forks) {
     return result(Map.of("design", design, "valueBytes", "1000"), "ns/op", nanos, error, forks);
+  }
+
+  /// Five forks, `step` apart.
+  private static MicroFork[] forks(double median, double step) {
+    return IntStream.rangeClosed(-2, 2).mapToObj(i -> new MicroFork(median + i * step, false))
+        .toArray(MicroFork[]::new);
   }
 
   private static MicroResult result(
@@ -36,27 +43,36 @@ class MicroPageTest {
 
   @Test
   void theParametersAndTheFindingComeBeforeTheChartsAndTheTable() {
-    assertThat(page(put("bitcask", 600, 10), put("leveled", 300, 10)))
+    assertThat(page(put("bitcask", 600, 10, forks(600, 1)), put("leveled", 300, 10, forks(300, 1))))
         .containsSubsequence("valueBytes 1000 · forks 1",
             "Put: best first, leveled 300 ns/op, bitcask 600 ns/op.",
             "Failed: 1 of 3 benchmarks", "<svg", "<li>EngineBenchmark.put {design=&lt;none&gt;}",
-            "<td>bitcask<td>600 ns/op<td>± 10<td>2.00× worse<td>24.0", "micro &lt;b&gt;")
+            "<td>bitcask<td>600 ns/op<td>± 10<td>2.00× worse (1.99 to 2.01)<td>24.0", "micro &lt;b&gt;")
         .doesNotContain("Run too short", "Noisy machine");
   }
 
   @Test
-  void overlappingIntervalsSmallDifferencesAndScatteredForksDecideNothing() {
-    MicroResult scattered = put("bitcask", 600, 10, new MicroFork(290, false), new MicroFork(910, false));
-    for (MicroResult rival : List.of(put("bitcask", 600, 299), put("bitcask", 309, 1), scattered)) {
-      assertThat(page(put("leveled", 300, 2), rival, put("wisckey", 900, 1)))
+  void smallDifferencesAndScatteredForksDecideNothing() {
+    MicroResult scattered = put("bitcask", 400, 10, forks(400, 150));
+    for (MicroResult rival : List.of(put("bitcask", 309, 1, forks(309, 1)), scattered)) {
+      assertThat(page(put("leveled", 300, 2, forks(300, 1)), rival, put("wisckey", 900, 1, forks(900, 1))))
           .contains("wisckey 900 ns/op; bitcask shows no significant difference from leveled.");
     }
   }
 
+  /// As in `compare`: the iterations of one JVM do not show how JVMs differ.
+  @Test
+  void oneForkDecidesNothingHoweverNarrowItsInterval() {
+    MicroResult slow = put("bitcask", 600, 1, new MicroFork(600, false));
+
+    assertThat(page(put("leveled", 300, 1, new MicroFork(300, false)), slow))
+        .contains("Put: not compared; leveled 300 ns/op, bitcask 600 ns/op.", "add -f 7").doesNotContain("× worse");
+  }
+
   @Test
   void theHighestRateIsTheFastest() {
-    assertThat(page(result(Map.of("design", "leveled"), "ops/s", 100, 1),
-        result(Map.of("design", "bitcask"), "ops/s", 300, 1)))
+    assertThat(page(result(Map.of("design", "leveled"), "ops/s", 100, 1, forks(100, 1)),
+        result(Map.of("design", "bitcask"), "ops/s", 300, 1, forks(300, 1))))
         .contains("best first, bitcask 300 ops/s", "3.00× worse", "higher is better");
   }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 
@@ -37,8 +38,9 @@ public final class MicroAnswer {
   /// A sentence for each operation of the designs; without designs, for each benchmark.
   public List<String> findings() {
     boolean hasDesigns = groups.stream().anyMatch(MicroGroup::isOfDesigns);
-    return groups.stream().filter(group -> group.isOfDesigns() || !hasDesigns)
-        .map(group -> group.title() + ": " + finding(group) + ".").toList();
+    Stream<String> findings = groups.stream().filter(group -> group.isOfDesigns() || !hasDesigns)
+        .map(group -> group.title() + ": " + finding(group) + ".");
+    return Stream.concat(findings, forksNeeded()).toList();
   }
 
   private String finding(MicroGroup group) {
@@ -51,30 +53,25 @@ public final class MicroAnswer {
     if (!group.isOfDesigns()) {
       return range + ", depending on the parameters";
     }
-    if (!isCompared(group)) {
-      return Placing.NOT_COMPARED + "; the scores range from " + range;
+    List<String> placings = ranked.stream().map(each -> placing(group, each).words()).toList();
+    if (placings.contains(Placing.BEST)) {
+      return "best first, " + ListedValue.join(ranked.stream()
+          .map(each -> new ListedValue(name(group, each), score(each), placing(group, each))).toList(), "");
     }
-    if (ranked.stream().noneMatch(group::isBeaten)) {
-      return Placing.NO_DIFFERENCE + "; the scores range from " + range;
-    }
-    return "best first, " + ListedValue.join(ranked.stream()
-        .map(each -> new ListedValue(name(group, each), score(each), placing(group, each))).toList(), "");
+    return (placings.contains(Placing.NO_DIFFERENCE) ? Placing.NO_DIFFERENCE : Placing.NOT_COMPARED) + "; "
+        + ranked.stream().map(each -> name(group, each) + " " + score(each)).collect(Collectors.joining(", "));
   }
 
-  private boolean isCompared(MicroGroup group) {
-    return run.allowsComparison()
-        && group.results().stream().noneMatch(each -> MicroGroup.isDisturbed(each) || each.error() == null);
+  /// Says how to get the verdicts that lack forks.
+  private Stream<String> forksNeeded() {
+    boolean lacksForks = groups.stream().filter(group -> group.isOfDesigns() && group.results().size() > 1)
+        .flatMap(group -> group.results().stream()).anyMatch(each -> !MicroComparison.hasEnoughForks(each));
+    return Stream.of("A verdict needs " + MicroComparison.MIN_FORKS + " undisturbed forks of each design; add -f "
+        + MedianInterval.FEWEST + ".").filter(_ -> lacksForks && run.allowsComparison());
   }
 
   private Placing placing(MicroGroup group, MicroResult result) {
-    if (!isCompared(group)) {
-      return Placing.of(Placing.NOT_COMPARED);
-    }
-    if (result.equals(group.ranked().getFirst())) {
-      return Placing.of(group.results().stream().anyMatch(group::isBeaten) ? Placing.BEST : Placing.NO_DIFFERENCE);
-    }
-    String words = group.isBeaten(result) ? Placing.WORSE : Placing.NO_DIFFERENCE;
-    return new Placing(words, group.slowdown(result), "", null);
+    return run.allowsComparison() ? group.placing(result) : Placing.of(Placing.NOT_COMPARED);
   }
 
   private static String name(MicroGroup group, MicroResult result) {

@@ -21,7 +21,7 @@ import org.rumbench.result.micro.MicroRun;
 /// Compares two results of the microbenchmarks by the rules of [RunComparison]. The repeats are the undisturbed forks.
 public final class MicroComparison {
   /// The smallest equal samples for which the rank-sum test has an interval.
-  private static final int MIN_FORKS = 4;
+  static final int MIN_FORKS = 4;
 
   private MicroComparison() {}
 
@@ -52,6 +52,16 @@ public final class MicroComparison {
       explained.add(inTermsOfForks(changes.get(i), pairs.get(i).note()));
     }
     return new RunComparison(differences.stream().distinct().toList(), List.of(), losses, missing, added, explained);
+  }
+
+  /// The change from the best result of a group to each of the others, judged together.
+  static List<FigureChange> against(MicroResult best, List<MicroResult> others) {
+    return RunComparison.judged(others.stream().map(each -> pair(best, each, false)).toList());
+  }
+
+  /// Whether a result has enough undisturbed forks for a verdict.
+  static boolean hasEnoughForks(MicroResult result) {
+    return repeats(result).length >= MIN_FORKS;
   }
 
   /// Two of JMH's modes may have the same unit; the conditions tell them apart.

@@ -91,20 +91,24 @@ public record MicroGroup(String title, List<MicroResult> results) {
         .sorted(Comparator.comparingDouble(result -> result.isRate() ? -result.score() : result.score())).toList();
   }
 
-  /// How many times as long an operation takes as in the best result.
-  double slowdown(MicroResult result) {
-    double ratio = result.score() / ranked().getFirst().score();
-    return result.isRate() ? 1 / ratio : ratio;
+  /// Where each result stands against the best of those with enough forks, by the rules of `compare`.
+  Placing placing(MicroResult result) {
+    List<MicroResult> judged = ranked().stream().filter(MicroComparison::hasEnoughForks).toList();
+    if (judged.size() < 2 || !judged.contains(result)) {
+      return Placing.of(Placing.NOT_COMPARED);
+    }
+    List<FigureChange> changes = MicroComparison.against(judged.getFirst(), judged.subList(1, judged.size()));
+    if (result.equals(judged.getFirst())) {
+      return Placing.of(changes.stream().anyMatch(MicroGroup::isLoss) ? Placing.BEST : Placing.NO_DIFFERENCE);
+    }
+    FigureChange own = changes.get(judged.indexOf(result) - 1);
+    double ratio = Objects.requireNonNull(own.ratio());
+    return new Placing(isLoss(own) ? Placing.WORSE : Placing.NO_DIFFERENCE, result.isRate() ? 1 / ratio : ratio,
+        "(" + Objects.requireNonNull(own.interval()).text(result.isRate()) + ")", null);
   }
 
-  /// Whether a result is worse than the best by a margin, and their intervals are apart.
-  boolean isBeaten(MicroResult result) {
-    MicroResult best = ranked().getFirst();
-    return slowdown(result) >= 1 + FigureChange.LEAST && (isBelow(best, result) || isBelow(result, best));
-  }
-
-  private static boolean isBelow(MicroResult one, MicroResult other) {
-    return high(one).orElse(Double.POSITIVE_INFINITY) < low(other).orElse(0.0);
+  private static boolean isLoss(FigureChange change) {
+    return change.verdict() == FigureChange.Verdict.REGRESSION;
   }
 
   /// Whether the machine was busy during one of its forks.
