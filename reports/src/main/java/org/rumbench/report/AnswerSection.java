@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.NextStep;
 import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
@@ -71,7 +72,7 @@ final class AnswerSection {
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep(
         "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card)));
     if (cards.cards().size() > 1 && isScoreboard(cards)) {
-      List<String> notes = Warning.lines(answer.warnings());
+      List<String> notes = List.of(Warning.line(answer.warnings()));
       view.figures().keep("scoreboard", COLUMN_WIDTH, List.of(),
           width -> screen(view, heading, answer.lines(), notes, picture(view, cards).draw(width - 2 * MARGIN)));
     }
@@ -84,12 +85,18 @@ final class AnswerSection {
     String first = "<section id=\"answer\">\n" + text(answer, advice)
         + (isTableOpen ? table.html() + chart : chart)
         + (isTableFirst ? "" : belowChart(answer, table))
+        + NextStep.of(view.run(), answer).map(AnswerSection::html).orElse("")
         + "<details class=\"data conditions\"><summary>Conditions</summary>\n" + conditions + "</details>\n"
         + template + "</section>\n";
     return new Parts(first, Page.section("pairs", "Pairs", false, figure(view, ratios) + RatioCards.verdicts(view))
         + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? "" : figure(view, others)
             + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale. "
-                + String.join(" ", Warning.lines(new RunWarnings(view.run(), rest).ofMarks())))));
+                + Warning.line(new RunWarnings(view.run(), rest).ofMarks()))));
+  }
+
+  private static String html(NextStep step) {
+    return "<p class=\"note next\">%s <code>%s</code></p>\n"
+        .formatted(Text.escape(step.lead("")), Text.escape(step.command()));
   }
 
   /// The curves of a ladder do not show its highest rates, so their table stays open.
@@ -109,7 +116,7 @@ final class AnswerSection {
 
   /// Registers the drawing of the whole screen for export, and returns it as a template for the page's script.
   private static String keepScreen(View view, List<String> heading, RunAnswer answer, Chart chart, String note) {
-    List<String> notes = List.of(answer.details(), String.join(" ", Warning.lines(answer.warnings())), note);
+    List<String> notes = List.of(answer.details(), Warning.line(answer.warnings()), note);
     Chart screen = width -> screen(view, heading, answer.lines(), notes, chart.draw(width - 2 * MARGIN));
     view.figures().keep(SCREEN, WIDTH, List.of(), screen);
     return "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";

@@ -98,14 +98,18 @@ final class GridCards {
     if (own == null) {
       return GridCard.Entry.missing(style, NO_REASON);
     }
+    if (!mean.isCompared(own)) {
+      return GridCard.Entry.missing(style, Placing.NOT_COMPARED);
+    }
     Placing placing = mean.placing(own);
     List<String> remarks = List.of((placing.words() + " " + placing.interval()).strip(), placing.words(),
         placing.brief().replaceFirst(".*× ", ""));
     return new GridCard.Entry(style, mean.factor(own), mean.text(own), remarks, mean.isBest(own),
-        loss(mean.metric(), own.ratio(), mean.entries().stream().mapToDouble(SuiteMean.Entry::ratio)));
+        loss(mean.metric(), own.ratio(),
+            mean.entries().stream().filter(mean::isCompared).mapToDouble(SuiteMean.Entry::ratio)));
   }
 
-  /// The shade follows the values alone, so a worse one is never lighter.
+  /// The shade follows the compared values alone, so a worse one is never lighter.
   private static double loss(Metric metric, double value, DoubleStream row) {
     DoubleSummaryStatistics all = row.summaryStatistics();
     double ratio = metric.isMoreBetter() ? all.getMax() / value : value / all.getMin();
@@ -167,11 +171,15 @@ final class GridCards {
     double value = estimate.get().median();
     Placing placing = rivals.placing(metric, own.get());
     String text = Text.number(value) + (own.get().doubts(metric).isEmpty() ? "" : "*");
-    // A count that may be too low must not darken the others.
-    DoubleStream row = view.at(point).stream().filter(each -> metric.isTimed() || Placing.isRanked(metric, each))
+    DoubleStream row = view.at(point).stream().filter(each -> isCompared(metric, each))
         .flatMap(each -> each.estimate(metric).stream()).mapToDouble(Estimate::median);
     List<String> remarks = Stream.of(String.join(", ", placing.lines()), placing.brief())
         .filter(each -> !each.isEmpty()).toList();
-    return new GridCard.Entry(style, value, text, remarks, rivals.isBest(metric, own.get()), loss(metric, value, row));
+    return new GridCard.Entry(style, value, text, remarks, rivals.isBest(metric, own.get()),
+        isCompared(metric, own.get()) ? loss(metric, value, row) : Double.NaN);
+  }
+
+  private boolean isCompared(Metric metric, CellSummary summary) {
+    return !rivals.placing(metric, summary).words().equals(Placing.NOT_COMPARED);
   }
 }

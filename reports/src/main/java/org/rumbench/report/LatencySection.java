@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 import org.rumbench.analysis.CellSummary;
@@ -67,18 +68,19 @@ final class LatencySection {
         List.of("design", "count", "mean", "p50", "p90", "p99", "p99.9", "p99.99", "max"));
     for (CellSummary summary : view.at(point)) {
       List<MarkKind> doubts = summary.doubts(Metric.READ_P99.in(phase));
+      // If a run was interrupted early, the incomplete cells are all there is.
+      List<Phase> repeats = (summary.measured().isEmpty() ? summary.cells() : summary.measured()).stream()
+          .flatMap(cell -> cell.phase(phase).stream()).toList();
       String name = Headlines.timed(summary.design()) + (doubts.isEmpty() ? "" : ", " + Warnings.words(doubts))
           + summary.estimate(Metric.MAX_THROUGHPUT, phase).map(rate -> at(rate.median())).orElse("");
       add(series, table, name, view.style(summary.design()) + (doubts.contains(MarkKind.OVERLOADED) ? " overloaded" : ""),
-          view.merged(summary, phase, operation, kind));
+          new LatencyCurve(view.histograms(), repeats, operation, kind));
     }
     Floor floor = view.run().floor();
     String warnings = Warnings.words(floor.warnings(phase).stream().map(Mark::kind).toList());
-    OfferedRate.floor(floor, view.at(point), phase).ifPresent(open -> open.latency(operation, kind)
-        .map(latency -> view.histograms().get(latency.file()))
-        .ifPresent(histogram -> add(series, table,
-            View.FLOOR + (warnings.isEmpty() ? "" : ", " + warnings) + at(open.answeredOperationsPerSecond()),
-            View.FLOOR, histogram)));
+    OfferedRate.floor(floor, view.at(point), phase).ifPresent(open -> add(series, table,
+        View.FLOOR + (warnings.isEmpty() ? "" : ", " + warnings) + at(open.answeredOperationsPerSecond()),
+        View.FLOOR, new LatencyCurve(view.histograms(), List.of(open), operation, kind)));
     series.forEach(each -> legend.add(new Figures.Key(each.style(), each.name())));
     if (series.isEmpty()) {
       return;
@@ -96,10 +98,19 @@ final class LatencySection {
     return " at " + Text.number(rate) + " op/s";
   }
 
-  private static void add(List<LineChart.Series> series, Table table, String name, String style, Histogram histogram) {
-    if (LatencySummary.supports(histogram.getTotalCount(), 0.5)) {
-      series.add(new LineChart.Series(name, style, false, curve(histogram)));
+  private static void add(List<LineChart.Series> series, Table table, String name, String style, LatencyCurve source) {
+    Histogram all = source.allRounds();
+    Optional<Histogram> kept = source.keptRounds().filter(_ -> all.getTotalCount() > 0);
+    Histogram drawn = kept.orElse(all);
+    String label = name + source.remark();
+    if (LatencySummary.supports(drawn.getTotalCount(), 0.5)) {
+      series.add(new LineChart.Series(label, style, false, curve(drawn)));
     }
+    addRow(table, label, drawn);
+    kept.ifPresent(_ -> addRow(table, label + LatencyCurve.ALL_ROUNDS, all));
+  }
+
+  private static void addRow(Table table, String name, Histogram histogram) {
     if (histogram.getTotalCount() > 0) {
       table.row(name, List.of(Text.count(histogram.getTotalCount()), Text.millis(histogram.getMean()),
           percentile(histogram, 50), percentile(histogram, 90), percentile(histogram, 99), percentile(histogram, 99.9),

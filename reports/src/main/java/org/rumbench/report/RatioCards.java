@@ -55,8 +55,8 @@ final class RatioCards {
     List<PairVerdict> shown = pairs.size() <= maxRows
         ? pairs
         : pairs.stream().sorted(Comparator.comparing(each -> !each.isDecided())).limit(maxRows).toList();
-    String ends = shown.stream().filter(each -> each.interval() != null).map(RatioCards::basis).distinct()
-        .collect(Collectors.joining(" or the "));
+    String ends = shown.stream().filter(each -> each.hasRatio() && each.interval() != null).map(RatioCards::basis)
+        .distinct().collect(Collectors.joining(" or the "));
     String scope = shown.size() < pairs.size() ? shown.size() + " of " + pairs.size() + " pairs" : subtitle;
     boolean needsLabel = !scope.contains("Java binding")
         && shown.stream().anyMatch(each -> each.name().contains("Java binding"));
@@ -69,7 +69,7 @@ final class RatioCards {
   private static RatioCard.Row row(PairVerdict pair) {
     // The subtitle names the binding, for which a narrow card has no room here.
     String name = pair.name().replace(" (Java binding)", "");
-    if (!Double.isFinite(pair.ratio())) {
+    if (!pair.hasRatio()) {
       return new RatioCard.Row(name, Double.NaN, 1, 1, pair.text(), pair.isDecided());
     }
     RatioInterval ends = Objects.requireNonNullElse(pair.interval(), new RatioInterval(pair.ratio(), pair.ratio()));

@@ -20,6 +20,7 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.MedianInterval;
+import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.PlanWords;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
@@ -191,7 +192,7 @@ public final class ReportPage {
     String latency = LatencySection.html(view);
     return Page.section("latency", "Latency", latency.isEmpty() ? "" : latency + Page.paragraph("note",
             "Curves come from merged histograms of the complete repeats and end at the last percentile with ten "
-                + "samples beyond it; the data table has the maximum."))
+                + "samples beyond it; the data table has the maximum. " + PairedFinding.droppedRounds(view.run())))
         + Page.section("time", "Over time", view.points().size() == 1, new TimeOverlay(view, extras.tails).html()
             + Page.folded("Flushes and compactions of each design", TimeSection.html(view)));
   }

@@ -9,6 +9,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.Page;
@@ -58,7 +59,8 @@ final class SummarySection {
       cost.rowOf(rowName(summary, costs), values(summary, costs));
     }
     return view.run().experiment().showsTimings()
-        ? cost.html() + scans(view) + speed.html() + replicas(view) + phases(view) + consistency(view) + marks(view)
+        ? cost.html() + scans(view) + speed.html() + Page.paragraph("note", PairedFinding.droppedRounds(view.run()))
+            + replicas(view) + phases(view) + consistency(view) + marks(view)
         : cost.html() + scans(view) + consistency(view) + marks(view);
   }
 

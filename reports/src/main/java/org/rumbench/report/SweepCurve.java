@@ -12,6 +12,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.Uncertainty;
 import org.rumbench.analysis.Units;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
@@ -62,7 +63,7 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
             table.row(name + FORECAST, List.of(value, Text.number(forecast.getAsDouble()), "", ""));
           }
           Optional<Estimate> estimate = summary.filter(each -> !each.warnings(metric).contains(MarkKind.OVERLOADED))
-              .flatMap(each -> each.estimate(metric));
+              .flatMap(each -> Uncertainty.of(metric, each));
           if (estimate.isPresent()) {
             Estimate found = estimate.get();
             points.add(new LineChart.Point(x, found.median(), found.low(), found.high(), ""));

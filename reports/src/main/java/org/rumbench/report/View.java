@@ -98,21 +98,6 @@ record View(
         .collect(Collectors.joining(", "));
   }
 
-  /// Merges the histograms of all complete repeats of one phase, operation and kind; percentiles are never averaged.
-  Histogram merged(CellSummary summary, String phase, String operation, LatencyKind kind) {
-    Histogram merged = new Histogram(3);
-    // If a run was interrupted early, the incomplete cells are all there is.
-    for (Cell cell : summary.measured().isEmpty() ? summary.cells() : summary.measured()) {
-      cell.phase(phase).flatMap(each -> each.latency(operation, kind)).ifPresent(latency -> {
-        Histogram histogram = histograms.get(latency.file());
-        if (histogram != null) {
-          merged.add(histogram);
-        }
-      });
-    }
-    return merged;
-  }
-
   /// Operation types with latencies in any phase of that name, in order of appearance.
   List<String> operations(String phase) {
     Set<String> operations = new LinkedHashSet<>();

@@ -111,7 +111,7 @@ final class ReportPageTest {
   void answersOnTheFirstScreen() {
     String screen = quickstart.split("<template", 2)[0];
     assertThat(screen).containsPattern("Write amplification, best first: bitcask [0-9.]+")
-        .contains("(add --repeats 5")
+        .contains("it takes 5 repeats")
         .contains("Not comparable: tiered did not sustain the offered rate", "(add --set run.rate=");
     for (String column : List.of("update p99", "read p99", "throughput", "write amplification", "read amplification",
         "final space amplification", "memory per key")) {

@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rumbench.analysis.Remedy;
 import org.rumbench.analysis.Warning;
 
 class WarningLineTest {
   @Test
-  void aGroupIsOneLineThatUnfoldsToItsCauses() {
+  void allAreOneLineThatUnfoldsToCausesAndRemedies() {
     List<Warning> warnings = List.of(
-        new Warning(Warning.Group.TOO_SHORT, "<latency>", "--seconds 40", "Few <samples>."),
-        new Warning(Warning.Group.TOO_SHORT, "<latency>", "--seconds 20", "Few compactions."));
+        new Warning(Warning.Group.TOO_SHORT, "<latency>", Remedy.set("run.seconds", 40), "Few <samples>."),
+        new Warning(Warning.Group.TOO_SHORT, "<latency>", Remedy.set("run.seconds", 20), "Few compactions."),
+        new Warning(Warning.Group.NOISY_MACHINE, "pauses", Remedy.NONE, "It paused."));
 
     assertThat(WarningLine.html(List.of())).isEmpty();
     assertThat(WarningLine.html(warnings)).containsOnlyOnce("<summary>")
-        .contains("for &lt;latency&gt; (add --seconds 40).</summary>", "Few &lt;samples&gt;.", "Few compactions.");
+        .containsSubsequence("Noisy machine: pauses. Run too short for &lt;latency&gt;.</summary>", "It paused.",
+            "Few &lt;samples&gt;.", "Few compactions.", "(add --seconds 40)");
   }
 }

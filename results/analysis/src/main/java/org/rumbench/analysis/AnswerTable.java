@@ -197,6 +197,18 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     if (metrics.stream().anyMatch(metric -> metric.unit().equals("op/s"))) {
       DriverTime.sentence(run).or(() -> HarnessShare.sentence(run)).ifPresent(notes::add);
     }
+    if (metrics.stream().anyMatch(Metric::isTimed)) {
+      new FreeTime(run).note().ifPresent(notes::add);
+    }
+    List<PairVerdict> uncompared = rows.stream().flatMap(row -> row.entries.stream())
+        .filter(entry -> entry.placing.words().equals(Placing.NOT_COMPARED))
+        .flatMap(entry -> entry.verdicts.stream()).toList();
+    if (uncompared.stream().anyMatch(pair -> pair.obstacle().equals(PairEvidence.NEEDS_REPEATS))) {
+      notes.add("Some values are not compared: " + PairEvidence.NEEDS_REPEATS + ".");
+    }
+    if (uncompared.stream().anyMatch(PairVerdict::lacksMetric)) {
+      notes.add("Memory per key is not compared for a design that may keep its index in a cache.");
+    }
     if (rows.stream().anyMatch(row -> row.design.equals(FLOOR))) {
       notes.add(FLOOR_NOTE);
     }
@@ -223,11 +235,14 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
         || entries().anyMatch(entry -> entry.estimate.hasEnds() && entry.estimate.count() == 1)) {
       sentences.add("Intervals have 99 % confidence" + (hasRanges ? " unless stated." : "."));
     }
-    if (entries().anyMatch(entry -> entry.number().endsWith("*"))) {
-      sentences.add("* marks a warning.");
-    }
-    sentences.addAll(notes);
-    return String.join(" ", sentences);
+    sentences.add(remarks());
+    return String.join(" ", sentences).strip();
+  }
+
+  /// The end of the caption, which holds without ratios and intervals too.
+  public String remarks() {
+    boolean hasWarning = entries().anyMatch(entry -> entry.number().endsWith("*"));
+    return ((hasWarning ? "* marks a warning. " : "") + String.join(" ", notes)).strip();
   }
 
   List<Metric> metrics() {

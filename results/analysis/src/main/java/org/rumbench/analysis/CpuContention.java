@@ -21,6 +21,8 @@ import org.rumbench.result.StudyResult;
 /// behind another request's I/O to storage, and that behind its engine call to the lane queue. The messages themselves
 /// take time too, so a whole median response is subtracted.
 final class CpuContention {
+  static final String SUMMARY = "p99 is mostly CPU wait";
+
   private static final String STUDY = "slow";
   private static final Set<String> WAITS = Set.of("DRIVER_QUEUE", "NETWORK");
   /// Fewer slow requests are too few to split.
@@ -30,9 +32,9 @@ final class CpuContention {
 
   static Stream<Warning> warnings(RunRecord run, List<Metric> metrics) {
     boolean hadPriority = "true".equals(run.provenance().configuration().get("requestsFirst"));
-    String remedy = hadPriority ? "use more cores" : "to deprioritize compaction, add --set requestsFirst=true";
+    Remedy remedy = hadPriority ? Remedy.advice("use more cores") : Remedy.set("requestsFirst", true);
     return Stream.of(sentences(run, metrics)).filter(each -> !each.isEmpty())
-        .map(each -> new Warning(Warning.Group.NOISY_MACHINE, "p99 is mostly CPU wait", remedy, each));
+        .map(each -> new Warning(Warning.Group.NOISY_MACHINE, SUMMARY, remedy, each));
   }
 
   /// The finding's sentences on phase `run`; empty if no tail is mostly such a wait, or if no metric is a latency.

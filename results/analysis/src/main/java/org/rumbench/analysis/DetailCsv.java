@@ -11,8 +11,10 @@ import org.rumbench.result.Compaction;
 import org.rumbench.result.CsvText;
 import org.rumbench.result.Event;
 import org.rumbench.result.EventFile;
+import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Phase;
+import org.rumbench.result.PhaseTurns;
 import org.rumbench.result.StoredRun;
 
 /// Latency distributions and events as tables for other tools.
@@ -24,20 +26,47 @@ public final class DetailCsv {
   private DetailCsv() {}
 
   /// A row for each percentile of each histogram that has ten samples beyond it, and one for the maximum. A cell
-  /// that ran side by side has none.
+  /// that ran side by side has none. `latencyNanos` includes the `disturbedRounds`; `keptLatencyNanos` is without them,
+  /// as in the tables, and empty where that is not known.
   public static String percentiles(StoredRun run) throws IOException {
-    StringBuilder csv = new StringBuilder(CELL_COLUMNS + "operation,kind,count,percentile,latencyNanos\n");
+    StringBuilder csv = new StringBuilder(
+        CELL_COLUMNS + "operation,kind,count,percentile,latencyNanos,disturbedRounds,keptLatencyNanos\n");
     for (Cell cell : run.record().cells()) {
       for (Phase phase : cell.ranSideBySide() ? List.<Phase>of() : cell.phases()) {
         for (LatencySummary latency : phase.latencies().stream().filter(each -> each.count() > 0).toList()) {
-          Histogram histogram = run.histogram(latency);
-          PERCENTILES.stream().filter(percentile -> percentile == 100 || latency.supports(percentile / 100))
-              .forEach(percentile -> csv.append(row(cell, phase.name(), latency.operation(), latency.kind(), latency.count(),
-                  percentile, histogram.getValueAtPercentile(percentile))));
+          appendRows(csv, cell, phase, latency, run.histogram(latency));
         }
       }
     }
     return csv.toString();
+  }
+
+  private static void appendRows(StringBuilder csv, Cell cell, Phase phase, LatencySummary latency, Histogram all) {
+    int dropped = phase.turns() == null ? 0 : phase.turns().droppedRounds().size();
+    Optional<PhaseTurns> turns = Optional.ofNullable(phase.turns()).filter(_ -> latency.kind() == LatencyKind.RESPONSE);
+    Optional<Histogram> kept =
+        dropped == 0 ? Optional.of(all) : turns.flatMap(each -> each.keptResponse(latency.operation()));
+    for (double percentile : PERCENTILES) {
+      if (supports(latency.count(), percentile)) {
+        Optional<Long> keptNanos = kept.filter(each -> supports(each.getTotalCount(), percentile))
+            .map(each -> each.getValueAtPercentile(percentile))
+            .or(() -> turns.flatMap(each -> storedNanos(each, latency.operation(), percentile)));
+        csv.append(row(cell, phase.name(), latency.operation(), latency.kind(), latency.count(), percentile,
+            all.getValueAtPercentile(percentile), dropped, keptNanos.orElse(null)));
+      }
+    }
+  }
+
+  private static boolean supports(long samples, double percentile) {
+    return percentile == 100 || LatencySummary.supports(samples, percentile / 100);
+  }
+
+  /// Older runs have only a few percentiles of the kept rounds.
+  private static Optional<Long> storedNanos(PhaseTurns turns, String operation, double percentile) {
+    return turns.values().stream()
+        .filter(each -> operation.equals(each.operation()) && supports(each.samples(), percentile))
+        .filter(each -> Math.abs(100 * each.statistic().fraction() - percentile) < 1e-6)
+        .map(each -> Math.round(each.value())).findFirst();
   }
 
   /// Writes a row for each flush, compaction, pause, stall and fault.

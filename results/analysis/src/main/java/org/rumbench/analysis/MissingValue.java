@@ -58,7 +58,7 @@ public final class MissingValue {
         };
         if (!predicate.isEmpty()) {
           warnings.computeIfAbsent(cell.design() + predicate,
-              subject -> new Warning(Warnings.group(mark), subject + ": " + mark.reason(), ""));
+              subject -> new Warning(Warnings.group(mark), subject + ": " + mark.reason(), Remedy.NONE));
         }
       }
     }

@@ -109,6 +109,12 @@ public record PairVerdict(
     return obstacle.isEmpty() || basis == Basis.TURNS || obstacle.equals(Intervals.TOO_WIDE);
   }
 
+  /// Whether the metric does not apply to one of the two, as memory per key to an index that lives in a cache.
+  boolean lacksMetric() {
+    return metric.equals(Metric.MEMORY_PER_KEY)
+        && (Footprint.hasIndexInCache(subject) || Footprint.hasIndexInCache(reference));
+  }
+
   /// Whether the subject is shown to be better; never in a metric without a direction.
   public boolean isBetter() {
     return hasDirection() && outcome == (metric.isMoreBetter() ? Outcome.HIGHER : Outcome.LOWER);
@@ -133,6 +139,11 @@ public record PairVerdict(
     return !isDecided() && interval != null && interval.isTooWide();
   }
 
+  /// Whether a ratio may be shown.
+  public boolean hasRatio() {
+    return Double.isFinite(ratio) && isCompared();
+  }
+
   /// The two, by what they differ in: `bitcask / leveled`.
   public String name() {
     if (subject.sweep().equals(reference.sweep())) {
@@ -145,10 +156,10 @@ public record PairVerdict(
   }
 
   /// The ratio and its interval, with an asterisk if a warning affects it: `1.48× (1.21 to 1.81)`. Without a finite
-  /// ratio, both values.
+  /// ratio, and for a pair that is not compared, both values.
   public String text() {
     String flag = warnings.isEmpty() ? "" : "*";
-    if (!Double.isFinite(ratio)) {
+    if (!hasRatio()) {
       return valueText(subject) + " against " + valueText(reference) + flag;
     }
     return (RatioInterval.number(ratio) + "×" + flag + " " + intervalText(false)).strip();

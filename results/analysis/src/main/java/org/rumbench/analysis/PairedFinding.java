@@ -15,18 +15,13 @@ import org.rumbench.result.RunRecord;
 
 /// The ratios of a run whose cells took turns, and what they say in words.
 public final class PairedFinding {
-  /// The least difference in throughput that counts.
-  private static final double MAX_FREE_SHARE = 0.05;
-
   private final RunRecord run;
-  private final List<CellSummary> summaries;
   private final SequencedMap<Metric, List<PairVerdict>> ratios = new LinkedHashMap<>();
 
   /// In these metrics and the headline metrics, as far as they are paired. Each p99 brings its p95, which a short phase
   /// can more often decide.
   public PairedFinding(RunRecord run, List<Metric> metrics) {
     this.run = run;
-    this.summaries = CellSummary.of(run);
     Stream.concat(metrics.stream(), Headlines.of(run).stream()).flatMap(PairedFinding::withP95).distinct()
         .filter(metric -> run.cells().stream().anyMatch(cell -> metric.pairedValue(cell).isPresent()))
         .forEach(metric -> ratios.put(metric, pairs(metric)));
@@ -73,19 +68,15 @@ public final class PairedFinding {
   /// What casts doubt on the turns.
   List<Warning> warnings() {
     List<Warning> warnings = new ArrayList<>();
-    String repeats = new Remedies(run).moreRepeats();
     if (wasPaused(run, turns -> turns.isBusy() || (turns.values().isEmpty() && !turns.droppedRounds().isEmpty()))) {
-      warnings.add(new Warning(Warning.Group.NOISY_MACHINE, "pauses", repeats,
+      warnings.add(new Warning(Warning.Group.NOISY_MACHINE, "pauses", Remedy.IDLE_MACHINE,
           "The machine was paused, and too few rounds were undisturbed; repeat the run."));
     } else if (all().anyMatch(PairedRatio::isBusy)) {
-      warnings.add(new Warning(Warning.Group.NOISY_MACHINE, "other load", "repeat the run when it is idle",
+      warnings.add(new Warning(Warning.Group.NOISY_MACHINE, "other load", Remedy.IDLE_MACHINE,
           "Other load disturbed too many rounds to drop them, so this holds for a busy machine."));
     }
-    List<String> favoured = summaries.stream().filter(PairedFinding::hadFreeTime).map(CellSummary::name).toList();
-    if (!ratios.isEmpty() && !favoured.isEmpty()) {
-      warnings.add(new Warning(Warning.Group.NOT_COMPARABLE, "the turns favour " + RunFinding.list(favoured)
-          + ", whose I/O went on for over "
-          + Math.round(100 * MAX_FREE_SHARE) + " % of the time with the clock stopped", "--set turns=off"));
+    if (!ratios.isEmpty()) {
+      new FreeTime(run).warning().ifPresent(warnings::add);
     }
     return warnings;
   }
@@ -98,15 +89,8 @@ public final class PairedFinding {
         .anyMatch(isAffected));
   }
 
-  private static boolean hadFreeTime(CellSummary summary) {
-    return summary.measured().stream().flatMap(cell -> cell.phases().stream()).anyMatch(phase -> {
-      PhaseTurns turns = phase.turns();
-      return turns != null && !turns.isBusy() && turns.stopWaitSeconds() > MAX_FREE_SHARE * phase.durationSeconds();
-    });
-  }
-
   /// How many rounds were dropped, and what that means; empty if none was.
-  static String droppedRounds(RunRecord run) {
+  public static String droppedRounds(RunRecord run) {
     List<PhaseTurns> all = run.cells().stream().flatMap(cell -> cell.phases().stream()).map(Phase::turns)
         .flatMap(Stream::ofNullable).toList();
     int dropped = all.stream().mapToInt(turns -> turns.droppedRounds().size()).sum();
@@ -116,7 +100,7 @@ public final class PairedFinding {
         : "Other load disturbed ";
     return dropped == 0
         ? ""
-        : cause + Math.ceilDiv(100L * dropped, rounds) + " % of the rounds. The metrics of throughput "
-            + "and percentiles omit them; timelines, histograms and tables of phases do not.";
+        : cause + Math.ceilDiv(100L * dropped, rounds) + " % of the rounds. Throughput and the percentiles of "
+            + "response times omit them; maxima, service and replica times, timelines and tables of phases do not.";
   }
 }

@@ -27,8 +27,7 @@ public record PairedRatio(
   /// Samples that must lie beyond a percentile. Slow requests come in bursts, so fewer may be a single episode.
   static final int MIN_SAMPLES_BEYOND = 40;
   /// Begins the obstacles that a longer phase lifts.
-  static final String TOO_FEW = "had fewer than ";
-  static final String INDEX_IN_CACHE = "may keep its index in the cache";
+  private static final String TOO_FEW = "had fewer than ";
   /// A stall with this fraction of the samples beyond a percentile would set the percentile if it came twice.
   private static final double MIN_STALL_FRACTION = 0.5;
 
@@ -100,7 +99,7 @@ public record PairedRatio(
       return Optional.of("may have written more than was counted");
     }
     if (metric.equals(Metric.MEMORY_PER_KEY) && Footprint.hasIndexInCache(summary)) {
-      return Optional.of(INDEX_IN_CACHE);
+      return Optional.of("may keep its index in the cache");
     }
     if (summary.warnings(metric).contains(MarkKind.OVER_BUDGET)) {
       return Optional.of("exceeded its memory budget");
@@ -114,6 +113,19 @@ public record PairedRatio(
     if (cells.isEmpty()) {
       return Optional.empty();
     }
+    boolean isUncountable = metric.pairedFigure().orElseThrow().statistic() == PairedStatistic.P999
+        && cells.stream().anyMatch(cell -> cell.eventSums() != null);
+    return tooFew(metric, summary)
+        .or(() -> Optional.of("had too many events to count its largest compactions").filter(_ -> isUncountable));
+  }
+
+  /// Whether a design's turns were too short for a verdict in a metric.
+  static boolean hasTooFew(Metric metric, CellSummary summary) {
+    return !counted(metric, summary).isEmpty() && tooFew(metric, summary).isPresent();
+  }
+
+  private static Optional<String> tooFew(Metric metric, CellSummary summary) {
+    List<Cell> cells = inTurns(metric, summary);
     PairedStatistic statistic = metric.pairedFigure().orElseThrow().statistic();
     double samples = counted(metric, summary).stream()
         .mapToDouble(cell -> (double) metric.pairedValue(cell).orElseThrow().samples()).sum();
@@ -121,7 +133,7 @@ public record PairedRatio(
       return Optional.of(TOO_FEW + MIN_SAMPLES_BEYOND + " samples beyond the percentile");
     }
     if (statistic == PairedStatistic.P999 && cells.stream().anyMatch(cell -> cell.eventSums() != null)) {
-      return Optional.of("had too many events to count its largest compactions");
+      return Optional.empty();
     }
     boolean lacksCycles = statistic == PairedStatistic.P999 && cells.stream().anyMatch(
         cell -> CompactionCycles.of(cell, phaseOf(metric)).orElse(CompactionCycles.ENOUGH) < CompactionCycles.ENOUGH);

@@ -44,9 +44,9 @@ public record RunAnswer(
       "client threads write one at a time, so RocksDB's write groups and concurrent inserts are not used";
 
   private static final int MOST_METRICS = 2;
-  /// The columns of the table, unless the experiment names metrics: tails, throughput, amplifications and memory.
-  private static final List<Metric> OVERVIEW = List.of(Metric.WRITE_P99, Metric.READ_P99, Metric.MAX_THROUGHPUT,
-      Metric.ENGINE_WRITE, Metric.FILE_READS, Metric.ENGINE_SPACE_MEAN, Metric.MEMORY_PER_KEY);
+  /// The columns of the table, unless the experiment names metrics: amplifications, throughput, tails and memory.
+  private static final List<Metric> OVERVIEW = List.of(Metric.ENGINE_WRITE, Metric.FILE_READS, Metric.ENGINE_SPACE_MEAN,
+      Metric.MAX_THROUGHPUT, Metric.WRITE_P99, Metric.READ_P99, Metric.MEMORY_PER_KEY);
   private static final List<Metric> STATED_LAST = List.of(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE,
       Metric.ENGINE_SPACE_PEAK, Metric.MEMORY_PER_KEY, Metric.FILE_READS);
 
@@ -65,7 +65,8 @@ public record RunAnswer(
     RunRecord run = VariantCells.defaults(whole);
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
-    String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))
+    String details = UndecidedTails.sentence(run, answer.table).map(each -> each + " ").orElse("") + answer.details
+        + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))
         + PreparedMetrics.sentence(run)
         + requestsFirst(run) + oneWriter(run) + " " + ReplacedRepeats.sentence(whole);
     return new RunAnswer(answer.sentence, details.strip(), answer.table,
@@ -113,7 +114,7 @@ public record RunAnswer(
   private static Stream<Warning> importWarnings(RunRecord run) {
     return Objects.requireNonNullElse(run.experiment().plan(), List.<String>of()).stream().filter(line -> line.startsWith(IMPORT_WARNING))
         .map(line -> "the trace does not follow its source" + line.substring(IMPORT_WARNING.length()))
-        .map(summary -> new Warning(Warning.Group.NOT_COMPARABLE, summary, ""));
+        .map(summary -> new Warning(Warning.Group.NOT_COMPARABLE, summary, Remedy.NONE));
   }
 
   /// Where no bare exchange shows the harness's share: a bare engine should stay below a fifth of the driver's rate, and a
@@ -133,7 +134,8 @@ public record RunAnswer(
                 ? ""
                 : ", which ran only at the first point"))
         .map(detail -> new Warning(
-            Warning.Group.NOT_COMPARABLE, "the load generator limits throughput and understates ratios", "", detail));
+            Warning.Group.NOT_COMPARABLE, "the load generator limits throughput and understates ratios", Remedy.NONE,
+            detail));
   }
 
   private static double closedRate(Cell cell) {
@@ -160,7 +162,8 @@ public record RunAnswer(
             .collect(Collectors.joining(", "));
     // Exceeding the budget is a result.
     Warning.Group group = metric.key().startsWith("memory.") ? Warning.Group.NOT_COMPARABLE : Warning.Group.FAILED;
-    return Optional.of(new Warning(group, metric.title() + ": " + values, "")).filter(_ -> !failed.isEmpty());
+    return Optional.of(new Warning(group, metric.title() + ": " + values, Remedy.NONE))
+        .filter(_ -> !failed.isEmpty());
   }
 
   private static RunAnswer chosen(RunRecord run, List<StudyView> studies) {
@@ -190,11 +193,14 @@ public record RunAnswer(
     List<Metric> metrics = isOverview ? Headlines.of(run)
         : named.isEmpty() ? counts(Headlines.of(run).stream().filter(isPresent).toList(), kind) : named;
     AnswerTable table = AnswerTable.of(run, Stream.concat(named.stream(), columns(run).stream()).toList(), rivals);
+    boolean statesTails = UndecidedTails.sentence(run, table).isEmpty();
     // An overview is about the tails and the costs; its table has the rest.
     List<Metric> stated = !isOverview ? metrics
         : columns(run).stream()
-            .sorted(Comparator.<Metric>comparingInt(STATED_LAST::indexOf).thenComparing(Metric::isMoreBetter))
-            .filter(each -> !each.equals(Metric.MEMORY_PER_KEY) || !Footprint.hasFewKeys(run)).toList();
+            .filter(each -> !each.isLatency() || statesTails)
+            .sorted(Comparator.<Metric>comparingInt(STATED_LAST::indexOf).thenComparing(Metric::isMoreBetter)
+                .thenComparing(each -> !each.isLatency()))
+            .toList();
     // A suite's means stand for its timings at all points.
     String means = kind == Kind.DESIGNS ? SuiteMean.sentences(run, metrics) : "";
     AnswerSentence sentences = new AnswerSentence(run, kind);
@@ -219,7 +225,8 @@ public record RunAnswer(
       return headlines;
     }
     Stream<Metric> ofPhases = headlines.stream().filter(each -> each.isLatency() && !OVERVIEW.contains(each));
-    return Stream.concat(ofPhases, OVERVIEW.stream().map(each -> Headlines.shown(run, each))).toList();
+    return Stream.concat(ofPhases, OVERVIEW.stream().map(each -> Headlines.shown(run, each)))
+        .filter(each -> !each.equals(Metric.MEMORY_PER_KEY) || !Footprint.hasFewKeys(run)).toList();
   }
 
   /// A what-if may have skipped the timings that its experiment names.
@@ -266,7 +273,8 @@ public record RunAnswer(
     return new RunAnswer(CheckRow.tallyByKind(checks),
         missed.isEmpty() ? "" : "Not reproduced: " + missed + ".", AnswerTable.NONE,
         doubtful == 0 ? List.of() : List.of(new Warning(
-            Warning.Group.NOT_COMPARABLE, doubtful + " of the checks, whose tables give a warning or a remark", "")),
+            Warning.Group.NOT_COMPARABLE, doubtful + " of the checks, whose tables give a warning or a remark",
+            Remedy.NONE)),
         List.of(), Kind.DESIGNS, null, null);
   }
 

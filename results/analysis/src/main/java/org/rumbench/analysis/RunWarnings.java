@@ -14,7 +14,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
-/// The [Warning]s on some metrics of a run: from the marks of its cells, and from the pairs that it could not decide.
+/// The [Warning]s on some metrics of a run: from the marks of its cells, and from the pairs that must not be compared.
 public final class RunWarnings {
   /// These keep a value from being compared, so their warning already gives the reason.
   private static final Set<MarkKind> BARRING = Set.of(MarkKind.OVERLOADED, MarkKind.UNCOUNTED_WRITES,
@@ -95,7 +95,7 @@ public final class RunWarnings {
         .flatMap(metric -> run.floor().warnings(OfferedRate.phaseOf(metric)).stream())
         .filter(mark -> Warnings.isDoubt(mark.kind()))
         .filter(mark -> doubts(mark.kind()).stream().noneMatch(doubt -> doubt.metric.isLatency()))
-        .map(mark -> new Warning(Warnings.group(mark), "the floor's latency", Remedies.stated(mark),
+        .map(mark -> new Warning(Warnings.group(mark), "the floor's latency", Remedy.NONE,
             "The floor " + Warnings.predicate(mark.kind()) + ": " + mark.reason() + "."));
   }
 
@@ -111,55 +111,52 @@ public final class RunWarnings {
         + CompactionCycles.ENOUGH + " of the largest compactions of "
         + list(doubtful.stream().map(CellSummary::design).distinct().toList())
         + ", so a longer phase may show another tail.";
-    String topic = isUncertain ? "perhaps the rarest stalls" : "latency";
+    String topic = isUncertain ? "perhaps the rarest stalls" : Warning.LATENCY;
     return doubtful.stream().filter(_ -> metrics.stream().anyMatch(Metric::isLatency))
         .map(each -> new Warning(Group.TOO_SHORT, topic, remedies.longer(each.shown(), Phase.RUN), detail));
   }
 
-  /// Why values of a table are not compared, or have an interval that is too wide for a verdict.
+  /// Why values of a table must not be compared. A pair that more data may decide has no warning.
   Stream<Warning> ofVerdicts(AnswerTable table) {
+    return undecidedPairs(table).filter(pair -> !needsMoreData(pair)).flatMap(pair -> ofPair(pair).stream());
+  }
+
+  /// The pairs that leave a value of a table without a place.
+  static Stream<PairVerdict> undecidedPairs(AnswerTable table) {
     return table.entries().filter(entry -> !entry.placing().words().isEmpty())
         .flatMap(entry -> entry.verdicts().stream()
             .filter(pair -> !pair.isCompared() || pair.equals(entry.placing().toBest())))
         .filter(pair -> pair.outcome() == PairVerdict.Outcome.UNDECIDED)
-        .filter(pair -> !pair.isCompared() || !pair.obstacle().equals(RateBounds.OVERLAP))
-        .flatMap(pair -> ofPair(pair).stream());
+        .filter(pair -> !pair.isCompared() || !pair.obstacle().equals(RateBounds.OVERLAP));
   }
 
   /// Why a pair is undecided, with the remedy if it needs a longer run.
   public static String reason(RunRecord run, PairVerdict pair) {
     return obstacle(pair)
-        + (needsMoreData(pair) ? " (" + Remedies.merged(List.of(new Remedies(run).narrower(pair))) + ")" : "");
+        + (needsMoreData(pair) ? " (" + new Remedies(run).narrower(pair).text() + ")" : "");
   }
 
   private static String obstacle(PairVerdict pair) {
     return pair.obstacle().isEmpty() ? Intervals.TOO_WIDE : pair.obstacle();
   }
 
-  private static boolean needsMoreData(PairVerdict pair) {
+  static boolean needsMoreData(PairVerdict pair) {
     return pair.isCompared() || pair.obstacle().equals(PairEvidence.NEEDS_REPEATS);
   }
 
   private Optional<Warning> ofPair(PairVerdict pair) {
-    String noun = pair.metric().isLatency() ? "latency" : Headlines.noun(pair.metric());
-    String topic = pair.isCompared() ? topic(pair.metric()) : noun;
+    String noun = pair.metric().isLatency() ? Warning.LATENCY : Headlines.noun(pair.metric());
     String obstacle = obstacle(pair);
     String detail = Headlines.title(pair.metric()) + ", " + Placing.wordsOf(pair) + ": " + obstacle + ".";
     String phase = OfferedRate.phaseOf(pair.metric());
-    if (needsMoreData(pair)) {
-      return Optional.of(new Warning(Group.TOO_SHORT, topic, remedies.narrower(pair), detail));
+    if (Stream.of(pair.subject(), pair.reference()).anyMatch(each -> PairedRatio.hasTooFew(pair.metric(), each))) {
+      return Optional.of(new Warning(Group.TOO_SHORT, noun, remedies.longer(pair.subject().shown(), phase), detail));
     }
-    if (obstacle.contains(PairedRatio.TOO_FEW)) {
-      return Optional.of(new Warning(Group.TOO_SHORT, topic, remedies.longer(pair.subject().shown(), phase), detail));
-    }
-    if (obstacle.equals(PairEvidence.DISTURBED) || pair.warnings().stream().anyMatch(BARRING::contains)) {
+    if (obstacle.equals(PairEvidence.DISTURBED) || pair.warnings().stream().anyMatch(BARRING::contains)
+        || pair.lacksMetric()) {
       return Optional.empty();
     }
-    if (obstacle.endsWith(PairedRatio.INDEX_IN_CACHE)) {
-      String subject = noun + " of " + obstacle.replace(" " + PairedRatio.INDEX_IN_CACHE, "");
-      return Optional.of(new Warning(Group.NOT_COMPARABLE, subject, "an index in the cache is not counted", detail));
-    }
-    String remedy = obstacle.equals(PairEvidence.UNEQUAL_RATES) ? remedies.lowerRate(phase) : "";
+    Remedy remedy = obstacle.equals(PairEvidence.UNEQUAL_RATES) ? remedies.lowerRate(phase) : Remedy.NONE;
     return Optional.of(new Warning(Group.NOT_COMPARABLE, noun + ", since " + obstacle, remedy, detail));
   }
 
@@ -167,6 +164,6 @@ public final class RunWarnings {
     if (metric.family().has(MetricFamily.Trait.NEEDS_OVERWRITES) && Headlines.title(metric).contains(" amp")) {
       return "amplification";
     }
-    return metric.isLatency() ? "latency" : Headlines.noun(metric);
+    return metric.isLatency() ? Warning.LATENCY : Headlines.noun(metric);
   }
 }

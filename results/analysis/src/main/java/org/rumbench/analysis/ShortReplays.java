@@ -48,7 +48,7 @@ final class ShortReplays {
             .collect(Collectors.joining())
         + (unnamed > 0 ? "; " + unnamed + " more ended early" : "")
         + (hasFailure ? "; a phase that was lost in a failure is not counted" : "");
-    return Stream.of(new Warning(Warning.Group.NOT_COMPARABLE, summary, ""));
+    return Stream.of(new Warning(Warning.Group.NOT_COMPARABLE, summary, Remedy.NONE));
   }
 
   private static String count(Replay replay) {

@@ -135,6 +135,11 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
     return Placing.of(entries.stream().anyMatch(Entry::isBeaten) ? Placing.BEST : Placing.NO_DIFFERENCE);
   }
 
+  /// Whether its ratio may be shown.
+  public boolean isCompared(Entry own) {
+    return !placing(own).words().equals(Placing.NOT_COMPARED);
+  }
+
   /// How many times worse than the reference a design is.
   public double factor(Entry own) {
     return metric.isMoreBetter() ? 1 / own.ratio : own.ratio;
@@ -154,41 +159,27 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
   /// A sentence for each mean that decides a pair, each before a space.
   static String sentences(RunRecord run, List<Metric> metrics) {
     boolean isModelled = run.cells().stream().anyMatch(Cell::isSimulated);
-    return of(run, metrics).stream()
-        .map(mean -> mean.withoutWarnings(run)
-            .map(clean -> clean.sentence(isModelled, ", where this metric has no warning"))
-            .orElseGet(() -> mean.sentence(isModelled, "")))
-        .collect(Collectors.joining());
+    return of(run, metrics).stream().map(mean -> mean.sentence(isModelled)).collect(Collectors.joining());
   }
 
-  /// If every decided pair has a warning, the mean over the workloads in which no design has one.
-  private Optional<SuiteMean> withoutWarnings(RunRecord run) {
-    List<Entry> beaten = entries.stream().filter(Entry::isBeaten).toList();
-    if (beaten.isEmpty() || !beaten.stream().allMatch(Entry::hasWarning)) {
-      return Optional.empty();
-    }
-    List<String> designs = entries.stream().map(Entry::design).toList();
-    List<CellSummary> suite = suite(run).stream().filter(each -> designs.contains(each.design())).toList();
-    List<String> flagged =
-        suite.stream().filter(each -> !each.doubts(metric).isEmpty()).map(SuiteMean::letter).toList();
-    return of(metric, suite.stream().filter(each -> !flagged.contains(letter(each))).toList());
-  }
-
-  private String sentence(boolean isModelled, String scope) {
+  private String sentence(boolean isModelled) {
     if (entries.stream().noneMatch(Entry::isBeaten)) {
       return "";
     }
     // Values with a warning are left out if a decided pair remains.
     boolean hasClean = entries.stream().anyMatch(each -> each.isBeaten && !each.hasWarning);
     List<String> omitted = entries.stream().filter(each -> hasClean && each.hasWarning).map(Entry::design).toList();
-    List<ListedValue> values = entries.stream().filter(each -> !omitted.contains(each.design))
+    List<String> uncompared = entries.stream().filter(each -> !isCompared(each)).map(Entry::design)
+        .filter(each -> !omitted.contains(each)).toList();
+    List<ListedValue> values = entries.stream().filter(each -> isCompared(each) && !omitted.contains(each.design))
         .sorted(Comparator.comparingDouble(this::factor))
         .map(each -> new ListedValue(
             Headlines.timed(each.design), text(each) + (each.isBeaten ? " " + Placing.WORSE : ""), placing(each)))
         .toList();
     String title = isModelled ? "Modelled " + Headlines.noun(metric) : Headlines.title(metric);
-    return "%s over %s, best first: %s%s. ".formatted(title, names(workloads) + scope, ListedValue.join(values, ""),
-        omitted.isEmpty() ? "" : "; a warning affects " + RunFinding.list(omitted));
+    return "%s over %s, best first: %s%s%s. ".formatted(title, names(workloads), ListedValue.join(values, ""),
+        omitted.isEmpty() ? "" : "; a warning affects " + RunFinding.list(omitted),
+        uncompared.isEmpty() ? "" : "; not compared: " + RunFinding.list(uncompared));
   }
 
   private static String names(List<String> letters) {

@@ -8,12 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// A reason to doubt an answer.
+/// A reason why a value may be wrong.
 ///
 /// @param summary a few words for the line of its group
-/// @param remedy  an option to add to the command, or else what to do or why nothing helps; may be empty
+/// @param remedy  what would lift it
 /// @param detail  a sentence with the cause, and the metrics and designs that it affects
-public record Warning(Group group, String summary, String remedy, String detail) {
+public record Warning(Group group, String summary, Remedy remedy, String detail) {
+  /// The summary of what a run is too short for, if that is any latency.
+  static final String LATENCY = "latency";
+
   /// In the order of display.
   public enum Group {
     FAILED("Failed: ", "; "),
@@ -28,14 +31,30 @@ public record Warning(Group group, String summary, String remedy, String detail)
       this.title = title;
       this.separator = separator;
     }
+
+    /// What a run without a warning of this summary achieves.
+    String purpose(String summary) {
+      return this == TOO_SHORT ? "to measure " + summary + " for long enough" : "to remove the warning's cause";
+    }
   }
 
   /// One whose summary says it all.
-  Warning(Group group, String summary, String remedy) {
+  Warning(Group group, String summary, Remedy remedy) {
     this(group, summary, remedy, summary + ".");
   }
 
-  /// A line for each group that occurs: `Run too short for latency (add --seconds 180).`
+  /// Whether it only says that the run is too short, or the machine too small, for the latencies.
+  boolean isOfTails() {
+    return (group == Group.TOO_SHORT && summary.equals(LATENCY)) || summary.equals(CpuContention.SUMMARY);
+  }
+
+  /// All in one line, for the first screen: `Noisy machine: other load. Run too short for latency.`
+  public static String line(List<Warning> warnings) {
+    return String.join(" ",
+        lines(warnings.stream().map(each -> new Warning(each.group, each.summary, Remedy.NONE)).toList()));
+  }
+
+  /// A line for each group that occurs, with the remedies: `Run too short for latency (add --seconds 180).`
   public static List<String> lines(List<Warning> warnings) {
     return warnings.stream().collect(Collectors.groupingBy(Warning::group, TreeMap::new, Collectors.toList()))
         .entrySet().stream().map(each -> line(each.getKey(), each.getValue())).toList();
@@ -49,7 +68,7 @@ public record Warning(Group group, String summary, String remedy, String detail)
   private static String line(Group group, List<Warning> warnings) {
     Map<String, List<String>> summariesByRemedy = new LinkedHashMap<>();
     AnswerSentence.grouped(warnings, Warning::summary).forEach((summary, same) -> summariesByRemedy
-        .computeIfAbsent(Remedies.merged(same.stream().map(Warning::remedy).toList()), _ -> new ArrayList<>())
+        .computeIfAbsent(Remedy.merged(same.stream().map(Warning::remedy).toList()).text(), _ -> new ArrayList<>())
         .add(summary));
     List<String> clauses = new ArrayList<>();
     summariesByRemedy.forEach((remedy, summaries) ->

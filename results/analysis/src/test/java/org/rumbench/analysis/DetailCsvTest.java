@@ -28,7 +28,9 @@ class DetailCsvTest {
     LatencySummary reads = cell.phase(Phase.RUN).orElseThrow().latency("READ", LatencyKind.RESPONSE).orElseThrow();
     String row = cell.id() + "," + cell.design() + ",,1,run,READ,RESPONSE," + reads.count();
     assertThat(DetailCsv.percentiles(run).lines())
-        .contains(row + ",50," + reads.p50Nanos(), row + ",100," + reads.maxNanos()).noneMatch(line -> line.contains(",99.999,"));
+        .contains(row + ",50," + reads.p50Nanos() + ",0," + reads.p50Nanos(),
+            row + ",100," + reads.maxNanos() + ",0," + reads.maxNanos())
+        .noneMatch(line -> line.contains(",99.999,"));
     assertThat(events(run).lines().skip(1)).isNotEmpty()
         .hasSize(run.record().cells().stream().mapToInt(each -> each.events().size()).sum());
   }

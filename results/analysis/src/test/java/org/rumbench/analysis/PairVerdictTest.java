@@ -140,7 +140,7 @@ class PairVerdictTest {
         MetricKind.COUNT, "engine-write", cell -> ChangedRuns.marked(cell, MarkKind.OVER_BUDGET), values(2), values(2));
 
     assertThat(verdict.words()).isEqualTo("not compared: bitcask exceeded its memory budget");
-    assertThat(verdict.text()).isEqualTo("1.00×*");
+    assertThat(verdict.text()).isEqualTo("2 against 2*");
   }
 
   @Test

@@ -179,7 +179,7 @@ final class PairedFindingTest {
 
     assertThat(answer.warnings().toString()).contains("was paused", "repeat the run").doesNotContain("Other load");
     assertThat(Warning.lines(answer.warnings()))
-        .contains("Noisy machine: pauses and disturbed throughput (add --repeats 5).");
+        .contains("Noisy machine: pauses and disturbed throughput (repeat the run on an idle machine).");
     assertThat(RunAnswer.of(empty, List.of()).warnings().toString()).contains("was paused", "repeat the run");
     assertThat(PairedFinding.droppedRounds(paused)).startsWith("The machine was paused");
   }
@@ -254,7 +254,26 @@ final class PairedFindingTest {
     RunRecord run = ChangedRuns.cells(TurnFixture.inTurns(alone, _ -> 1),
         cell -> cell.sweep().containsValue("a") || cell.design().equals("bitcask") ? alone.cell(cell.id()) : cell);
 
-    assertThat(RunAnswer.of(run, List.of()).warnings()).map(Warning::remedy).contains("--repeats 5");
+    RunAnswer answer = RunAnswer.of(run, List.of());
+
+    assertThat(NextStep.alternatives(run, answer)).anyMatch(line -> line.matches("Some pairs .*add --repeats 5.*"));
+    assertThat(Warning.lines(answer.warnings()).toString()).doesNotContain("--repeats");
+    assertThat(answer.table().remarks()).contains("it takes 5 repeats");
+  }
+
+  private RunAnswer withFreeTime(double ofBitcask, double ofOthers) throws IOException {
+    return RunAnswer.of(withTurns(designs(), (cell, turns) -> new PhaseTurns(20, List.of(), false,
+        (cell.design().equals("bitcask") ? ofBitcask : ofOthers)
+            * cell.phase(Phase.MAX).orElseThrow().durationSeconds(),
+        null, turns.values())), List.of());
+  }
+
+  @Test
+  void ioBetweenTurnsIsAWarningOnlyWhereItDiffers() throws IOException {
+    assertThat(withFreeTime(0.09, 0.07).warnings().toString()).doesNotContain("favour");
+    assertThat(withFreeTime(0.09, 0.07).table().remarks()).contains("up to 9 % too good");
+    assertThat(Warning.line(withFreeTime(0.09, 0.02).warnings())).contains("Not comparable: the turns favour bitcask,");
+    assertThat(withFreeTime(0.02, 0.02).table().remarks()).doesNotContain("too good");
   }
 
   private static Goal atLeast(double ratio) {

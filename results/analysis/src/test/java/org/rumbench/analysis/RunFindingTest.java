@@ -172,7 +172,8 @@ class RunFindingTest {
   void oneRepeatGivesEvenALargeContrastOfTailsNoWinner() throws IOException {
     RunRecord run = withTails(run(1, "leveled", "bitcask"), 12, 3);
     assertThat(lead(run)).containsPattern("read latency p99[^:]*: not compared");
-    assertThat(warnings(run)).containsPattern("latency[^(]* \\(add --repeats 5");
+    assertThat(NextStep.alternatives(run, RunAnswer.of(run, List.of())).toString())
+        .containsPattern("latency[^(]* \\(add --repeats 5");
   }
 
   @Test

@@ -24,6 +24,7 @@ final class TurnChecks {
         for (PairedValue value : turns.values()) {
           String where = place + " " + value.statistic();
           findings.check(isPartOf(value, phase), Relation.RANGE, where, "a part is more than the whole");
+          findings.check(isOfKeptResponses(value, turns), Relation.RANGE, where, "keptResponses gives another value");
           for (PairedError error : value.errors()) {
             PairedError expected = new PairedError(cell.id(), error.logRatioError(), error.swapProbability());
             findings.check(counterpart(cells, error.cell(), phase, value).filter(
@@ -33,6 +34,14 @@ final class TurnChecks {
         }
       }
     }
+  }
+
+  private static boolean isOfKeptResponses(PairedValue value, PhaseTurns turns) {
+    String operation = value.operation();
+    return turns.keptResponses() == null || operation == null || turns.keptResponse(operation)
+        .filter(kept -> kept.getTotalCount() == value.samples()
+            && kept.getValueAtPercentile(100 * value.statistic().fraction()) == Math.round(value.value()))
+        .isPresent();
   }
 
   private static boolean isPartOf(PairedValue value, Phase phase) {

@@ -61,9 +61,8 @@ final class HarnessLimit {
       Load load = new Load(callsEngine ? 0 : driverSeconds / seconds, loopSeconds / seconds,
           use.processorSeconds() / seconds / Runtime.getRuntime().availableProcessors(),
           reads / StoreKeys.NODES.in(settings));
-      return reason(load, Concurrency.inFlight(settings, plan), settings)
-          .map(reason -> new Mark(MarkKind.HARNESS_LIMIT, "phase " + phase.name() + ": " + reason))
-          .map(mark -> mark.inPhase(phase.name()));
+      return warning(load, Concurrency.inFlight(settings, plan), settings)
+          .map(mark -> mark.withReason("phase " + phase.name() + ": " + mark.reason()).inPhase(phase.name()));
     }
   }
 
@@ -72,12 +71,12 @@ final class HarnessLimit {
   }
 
   /// What bounds a closed loop with so many operations in flight, and the setting that lifts the bound.
-  static Optional<String> reason(Load load, long inFlight, Configuration settings) {
+  static Optional<Mark> warning(Load load, long inFlight, Configuration settings) {
     if (load.driverShare > MAX_BUSY_SHARE) {
-      return Optional.of(busy("the driver's thread", load.driverShare) + driverRemedy(settings));
+      return Optional.of(limit(busy("the driver's thread", load.driverShare) + driverRemedy(settings)));
     }
     if (load.loopShare > MAX_BUSY_SHARE) {
-      return Optional.of(busy("an event loop", load.loopShare) + loopRemedy(settings));
+      return Optional.of(ofEventLoop(busy("an event loop", load.loopShare), settings));
     }
     long lanes = Concurrency.readLanes(settings);
     long requests = Concurrency.requestsPerNode(settings, inFlight);
@@ -85,8 +84,13 @@ final class HarnessLimit {
     boolean isBoundByLanes = settings.target().hasOwnNodes() && lanes < requests
         && load.readsPerNode > MAX_BUSY_SHARE * lanes && load.machineShare <= MAX_BUSY_SHARE
         && !DeviceSettings.isOn(settings);
-    return Optional.of(String.format(Locale.ROOT, "a node held %.1f reads on average, but runs only %d at a time; %s",
-        load.readsPerNode, lanes, setLanes(requests))).filter(_ -> isBoundByLanes);
+    String reason = String.format(
+        Locale.ROOT, "a node held %.1f reads on average, but runs only %d at a time; ", load.readsPerNode, lanes);
+    return Optional.of(withLanes(reason, requests)).filter(_ -> isBoundByLanes);
+  }
+
+  private static Mark limit(String reason) {
+    return new Mark(MarkKind.HARNESS_LIMIT, reason);
   }
 
   private static String busy(String thread, double share) {
@@ -104,17 +108,20 @@ final class HarnessLimit {
         : "to compare the engines without it, set target=engine and --threads";
   }
 
-  private static String loopRemedy(Configuration settings) {
+  private static Mark ofEventLoop(String reason, Configuration settings) {
     long loops = StoreKeys.EVENT_LOOPS.in(settings);
     if (loops > 0 && loops < StoreKeys.NODES.in(settings)) {
-      return "set " + StoreKeys.EVENT_LOOPS + "=0 for one per node";
+      return limit(reason + "set " + StoreKeys.EVENT_LOOPS + "=0 for one per node")
+          .withRemedy(StoreKeys.EVENT_LOOPS.name(), 0);
     }
     return StoreKeys.STORAGE_THREADS.isOn(settings)
-        ? "raise " + StoreKeys.NODES + ", or set target=engine and --threads"
-        : "it also runs the engine, so " + setLanes(3);
+        ? limit(reason + "raise " + StoreKeys.NODES + ", or set target=engine and --threads")
+        : withLanes(reason + "it also runs the engine, so ", 3);
   }
 
-  private static String setLanes(long lanes) {
-    return "set " + StoreKeys.STORAGE_THREADS + "=" + Math.min(StoreKeys.MAX_STORAGE_THREADS, 1 + lanes);
+  private static Mark withLanes(String reason, long lanes) {
+    long threads = Math.min(StoreKeys.MAX_STORAGE_THREADS, 1 + lanes);
+    return limit(reason + "set " + StoreKeys.STORAGE_THREADS + "=" + threads)
+        .withRemedy(StoreKeys.STORAGE_THREADS.name(), threads);
   }
 }

@@ -23,6 +23,7 @@ import org.rumbench.result.TimelineRow;
 
 /// The warnings on timings that the JVM or the scheduler made, and not the design.
 public final class TimingWarnings {
+  private static final String JIT_SECONDS = "jvm.jitWarmUpSeconds";
   private static final double MAX_COMPILER_SHARE = 0.1;
   /// Losing 1 % of the time makes 1 % of the requests late, and catching up delays about as many.
   private static final double MAX_LOST_SHARE = 0.005;
@@ -62,12 +63,13 @@ public final class TimingWarnings {
     if (!Double.isFinite(share) || share <= MAX_COMPILER_SHARE) {
       return Optional.empty();
     }
-    String remedy = !script.jit().canRehearse() || !Targets.isStoredHere(settings)
-        ? "warm up or measure for longer"
-        : "set jvm.jitWarmUpSeconds=" + Math.max(60, 2 * script.jit().rehearsalSeconds())
-            + ", or measure for longer";
-    return mark(MarkKind.COLD_JVM, phase,
-        String.format(Locale.ROOT, "the JIT compiler took %.0f %% of the CPU time; %s", 100 * share, remedy));
+    String reason = String.format(Locale.ROOT, "the JIT compiler took %.0f %% of the CPU time; ", 100 * share);
+    if (!script.jit().canRehearse() || !Targets.isStoredHere(settings)) {
+      return mark(MarkKind.COLD_JVM, phase, reason + "warm up or measure for longer");
+    }
+    long seconds = Math.max(60, 2 * script.jit().rehearsalSeconds());
+    return mark(MarkKind.COLD_JVM, phase, reason + "set " + JIT_SECONDS + "=" + seconds + ", or measure for longer")
+        .map(mark -> mark.withRemedy(JIT_SECONDS, seconds));
   }
 
   private static Optional<Mark> lateDriver(Phase phase, ProcessUse use) {

@@ -187,7 +187,8 @@ final class ResultsCommand implements Runnable {
     private String summary(StoredRun stored) {
       return showsDetails || CellSummary.of(stored.record()).size() <= MAX_DETAILED_ROWS
           ? RunText.render(stored)
-          : RunText.firstScreen(stored) + "\n--details shows all tables.\n";
+          : RunText.firstScreen(stored) + RunText.nextStep(stored, _ -> "").map(step -> "\n" + step).orElse("")
+              + "\n--details shows all tables.\n";
     }
 
     @Override

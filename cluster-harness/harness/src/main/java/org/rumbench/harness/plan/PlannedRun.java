@@ -30,6 +30,15 @@ public record PlannedRun(ExperimentPlan plan, Map<String, String> given, Map<Str
     return new PlannedRun(AdHocExperiment.titled(plan), given, workloads);
   }
 
+  /// The same run with more `--set` arguments.
+  public PlannedRun with(Map<String, String> more) {
+    Map<String, String> all = new TreeMap<>(given);
+    all.putAll(more);
+    ExperimentFile file = plan.experiment();
+    return of(file, all,
+        spec -> workloads.containsKey(spec) ? workloads.get(spec) : WorkloadSettings.read(file.path(), spec));
+  }
+
   /// Reads an experiment that the user named, and loads its plugins.
   public static ExperimentFile find(String nameOrPath, Path directory, Map<String, String> given) {
     return ExperimentFile.find(

@@ -10,109 +10,94 @@ import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.AnswerTable.Column;
 import org.rumbench.analysis.AnswerTable.Entry;
 import org.rumbench.analysis.AnswerTable.Row;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Placing;
 
 /// The [AnswerTable] for the terminal.
 final class AnswerText {
-  /// A longer table has one line for each row.
+  /// A longer table has one line for each row, even in the details.
   private static final int MAX_FULL_ROWS = 13;
   private static final int HEADING_WIDTH = 19;
-  /// Leaves room for four designs.
-  private static final int NAME_WIDTH = 14;
+  /// Leaves room for six metrics.
+  private static final int BRIEF_HEADING_WIDTH = 13;
+  private static final String BINDING = " (Java binding)";
 
   private AnswerText() {}
 
-  /// A row for each design.
+  /// Values and ratios with their intervals.
   static String full(AnswerTable table) {
-    return withCaption(byPoint(table), table.caption());
+    String text = byPoint(table, false);
+    return withCaption(text, (text.contains(" ~") ? Placing.LEGEND + " " : "") + table.caption());
   }
 
-  /// The same, unless that is too wide and a column for each design is not.
-  static String fitted(AnswerTable table) {
-    boolean isOfOnePoint = table.rows().stream().allMatch(row -> row.point().isEmpty());
-    return isOfOnePoint && isContinued(byPoint(table)) && !isContinued(byMetric(table))
-        ? withCaption(byMetric(table) + floor(table), table.caption().replace(" " + AnswerTable.FLOOR_NOTE, ""))
-        : full(table);
-  }
-
-  private static boolean isContinued(String text) {
-    return text.contains("\n\n");
+  /// One line for each design, without intervals.
+  static String brief(AnswerTable table) {
+    String text = byPoint(table, true);
+    List<Entry> entries = table.rows().stream().flatMap(row -> row.entries().stream()).toList();
+    List<String> sentences = new ArrayList<>();
+    if (entries.stream().anyMatch(entry -> entry.placing().words().matches(Placing.WORSE + "|" + Placing.BETTER))) {
+      sentences.add(table.isOfBaselines() ? "Ratios are to the baseline." : "2x means twice as bad as the best.");
+    }
+    sentences.add(text.contains(" ~") ? Placing.LEGEND : "");
+    sentences.add(entries.stream().anyMatch(entry -> entry.estimate().count() > 1) ? "Values are medians." : "");
+    sentences.add(table.remarks());
+    sentences.add(table.rows().stream().anyMatch(row -> row.name().contains(BINDING)) ? Headlines.BINDING : "");
+    return withCaption(text, sentences.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(" ")));
   }
 
   private static String withCaption(String text, String caption) {
-    String legend = text.contains(" ~") ? Placing.LEGEND + " " : "";
-    return text.isEmpty() ? "" : text + RunText.wrap(legend + caption, RunText.TABLE_COLUMNS);
+    return text.isEmpty() ? "" : text + RunText.wrap(caption, RunText.TABLE_COLUMNS);
   }
 
-  private static String byPoint(AnswerTable table) {
+  private static String byPoint(AnswerTable table, boolean isBrief) {
     return table.rows().stream().collect(Collectors.groupingBy(Row::point, LinkedHashMap::new, Collectors.toList()))
-        .values().stream().map(rows -> byDesign(table, rows)).filter(text -> !text.isEmpty())
+        .values().stream().map(rows -> byDesign(table, rows, isBrief)).filter(text -> !text.isEmpty())
         .collect(Collectors.joining("\n"));
   }
 
   /// The rows of one point, in the columns that have a value there.
-  private static String byDesign(AnswerTable table, List<Row> rows) {
+  private static String byDesign(AnswerTable table, List<Row> rows, boolean isBrief) {
     List<Integer> indexes = IntStream.range(0, table.columns().size())
         .filter(index -> rows.stream().anyMatch(row -> !Double.isNaN(row.entries().get(index).value())))
         .boxed().toList();
     List<List<String>> lines = new ArrayList<>();
-    add(lines, List.of(), indexes.stream().map(table.columns()::get)
-        .map(column -> (RunText.wrap(column.name(), HEADING_WIDTH) + column.unit()).lines().toList()));
+    add(lines, List.of(), indexes.stream().map(table.columns()::get).map(column -> heading(column, isBrief)));
     for (Row row : rows) {
-      add(lines, nameLines(row), indexes.stream().map(row.entries()::get)
-          .map(entry -> table.rows().size() > MAX_FULL_ROWS ? List.of(brief(entry)) : whole(entry)));
+      String name = isBrief ? row.name().replace(BINDING, "") : row.name();
+      List<String> nameLines = List.of(name.split(" (?=\\(Java binding)|, (?=latency at )", -1));
+      add(lines, nameLines, indexes.stream().map(index -> isBrief
+          ? List.of(aligned(rows, row, index, table.isOfBaselines()))
+          : lines(row.entries().get(index), table.rows().size() > MAX_FULL_ROWS)));
     }
     return indexes.isEmpty() ? "" : RunText.wrap(rows.getFirst().point()) + render(lines);
   }
 
-  private static List<String> nameLines(Row row) {
-    return List.of(row.name().split(" (?=\\(Java binding)|, (?=latency at )", -1));
-  }
-
-  private static List<String> whole(Entry entry) {
-    return Stream.concat(Stream.of(entry.text()), entry.placing().lines().stream()).toList();
-  }
-
-  private static String byMetric(AnswerTable table) {
-    List<Row> designs = table.rows().stream().filter(row -> !row.design().equals(AnswerTable.FLOOR)).toList();
-    List<List<String>> lines = new ArrayList<>();
-    add(lines, List.of(), designs.stream().map(AnswerText::nameLines));
-    for (Column column : table.columns()) {
-      int index = table.columns().indexOf(column);
-      add(lines, RunText.wrap(heading(column), NAME_WIDTH).lines().toList(),
-          designs.stream().map(row -> row.entries().get(index)).map(entry -> entry.placing().words().isEmpty()
-              ? List.of(entry.text())
-              : List.of(brief(entry), entry.placing().interval().replaceAll("\\d(?=[ )])", "$0x"))));
+  private static List<String> heading(Column column, boolean isBrief) {
+    if (!isBrief) {
+      return (RunText.wrap(column.name(), HEADING_WIDTH) + column.unit()).lines().toList();
     }
-    return render(lines);
-  }
-
-  private static String heading(Column column) {
     if (column.metric().equals(Metric.FILE_READS)) {
-      return column.unit();
+      return RunText.wrap(column.unit(), BRIEF_HEADING_WIDTH).lines().toList();
     }
-    boolean needsNoUnit = column.name().endsWith("amplification") || column.unit().isEmpty();
-    return column.name() + (needsNoUnit ? "" : ", " + RunText.ascii(column.unit()));
+    boolean needsNoUnit = column.name().endsWith("amplification") && !column.unit().contains(" or ");
+    return (RunText.wrap(column.name(), BRIEF_HEADING_WIDTH) + (needsNoUnit ? "" : column.unit())).lines().toList();
   }
 
-  /// The floor has only latencies, so it takes a line instead of a column.
-  private static String floor(AnswerTable table) {
-    List<String> values = new ArrayList<>();
-    for (Row row : table.rows().stream().filter(each -> each.design().equals(AnswerTable.FLOOR)).toList()) {
-      for (Column column : table.columns()) {
-        Entry entry = row.entries().get(table.columns().indexOf(column));
-        if (!Double.isNaN(entry.value())) {
-          values.add(column.name() + " " + entry.number() + " " + column.unit());
-        }
-      }
-    }
-    String line = "Floor, with an engine that stores nothing: " + String.join(", ", values) + ".";
-    return values.isEmpty() ? "" : RunText.wrap(line, RunText.TABLE_COLUMNS);
+  private static List<String> lines(Entry entry, boolean isOneLine) {
+    return isOneLine
+        ? List.of((entry.number() + " " + entry.placing().brief()).strip())
+        : Stream.concat(Stream.of(entry.text()), entry.placing().lines().stream()).toList();
   }
 
-  private static String brief(Entry entry) {
-    return (entry.number() + " " + entry.placing().brief()).strip();
+  /// A value and its verdict, which begins at the same place in all rows.
+  private static String aligned(List<Row> rows, Row row, int index, boolean isOfBaselines) {
+    Entry entry = row.entries().get(index);
+    Placing placing = entry.placing();
+    String verdict = placing.words().equals(Placing.NO_DIFFERENCE) ? "~" : placing.brief();
+    int width = rows.stream().mapToInt(each -> each.entries().get(index).number().length()).max().orElseThrow();
+    return (entry.number() + " ".repeat(width - entry.number().length() + 1)
+        + (isOfBaselines ? verdict : verdict.replace("× " + Placing.WORSE, "×"))).strip();
   }
 
   /// Adds a row whose name and values may each take several lines.

@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.GoalGate;
+import org.rumbench.analysis.NextStep;
 import org.rumbench.analysis.RunComparison;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellLauncher;
+import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.machine.DiskLibrary;
 import org.rumbench.harness.machine.HiccupMeter;
 import org.rumbench.harness.machine.Home;
@@ -29,6 +31,7 @@ import org.rumbench.harness.machine.SyncProbe;
 import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.RunInputs;
 import org.rumbench.harness.processes.HostCheck;
 import org.rumbench.result.Floor;
@@ -61,7 +64,6 @@ public final class ExperimentRun {
   private final CellLauncher launcher;
   private boolean requiresGoals;
   private boolean isBrief;
-  private String next = "";
   private @Nullable StoredRun result;
   private volatile boolean isInterrupted;
   private volatile @Nullable RunFlow flow;
@@ -182,7 +184,6 @@ public final class ExperimentRun {
     Checkpoint saved = start.checkpoint();
     CellObstacles.checkAnyApplies(plan.withoutAgeing());
     checkHasGoals(plan);
-    next = plan.experiment().next();
     checkSize(plan, new PreparedDirectory(target).sizeBytes());
     OutsideOptions.checkCollector();
     if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(Emulation::isOn)) {
@@ -218,7 +219,7 @@ public final class ExperimentRun {
       if (checkpoint != null) {
         checkpoint.onSaved(pending);
       }
-      return measure(pending, saving, running, checkpoint);
+      return measure(start, pending, saving, running, checkpoint);
     }
   }
 
@@ -238,7 +239,8 @@ public final class ExperimentRun {
   }
 
   /// Runs the cells and publishes what they measured, all of it or, when something else fails, what was safe by then.
-  private int measure(PendingRun pending, RunFlow.Saving saving, RunFlow running, @Nullable Checkpoint checkpoint)
+  private int measure(
+      RunStart start, PendingRun pending, RunFlow.Saving saving, RunFlow running, @Nullable Checkpoint checkpoint)
       throws IOException, InterruptedException {
     flow = running;
     if (isInterrupted) {
@@ -251,12 +253,12 @@ public final class ExperimentRun {
       if (pending.saved().record().cells().isEmpty()) {
         throw e;
       }
-      tell(published(pending, checkpoint), running);
+      tell(start, published(pending, checkpoint), running);
       terminal.println("FAILED before the end: " + reason(e) + "; the results hold what was measured until then");
       return FAILED;
     }
     StoredRun stored = published(pending, checkpoint);
-    tell(stored, running);
+    tell(start, stored, running);
     if (running.isInterrupted()) {
       return INTERRUPTED;
     }
@@ -301,7 +303,7 @@ public final class ExperimentRun {
     return Floor.of(null, null, probes, List.of());
   }
 
-  private void tell(StoredRun stored, RunFlow running) throws IOException {
+  private void tell(RunStart start, StoredRun stored, RunFlow running) throws IOException {
     terminal.println();
     terminal.print(isBrief ? RunText.firstScreen(stored) : RunText.render(stored));
     running.failures().forEach(line -> terminal.println("FAILED " + line));
@@ -314,13 +316,27 @@ public final class ExperimentRun {
     new PreparedDirectory(stored.directory()).find().ifPresent(kept -> terminal.println("prepared stores stay in "
         + kept + " for --resume; ./rumbench leftovers --remove " + stored.directory().toAbsolutePath().getParent()
         + " deletes them"));
-    terminal.print(next.isEmpty() ? "" : "\n" + RunText.wrap(next, RunText.TABLE_COLUMNS));
+    String next = running.isInterrupted() ? "" : RunText.nextStep(stored, step -> duration(start.planned(), step))
+        .orElse(RunText.wrap(start.plan().experiment().next(), RunText.TABLE_COLUMNS));
+    terminal.print(next.isEmpty() ? "" : "\n" + next + "\n");
     terminal.println("results " + stored.directory());
     if (isBrief) {
       terminal.println("details ./rumbench results show " + stored.directory());
     }
     if (Files.exists(stored.directory().resolve(RunStore.REPORT_FILE))) {
       terminal.println("report  " + stored.directory().resolve(RunStore.REPORT_FILE));
+    }
+  }
+
+  /// Empty if the step cannot be planned here.
+  private String duration(PlannedRun planned, NextStep step) {
+    try {
+      ExperimentPlan plan = step.experiment().isEmpty()
+          ? planned.with(step.settings()).plan()
+          : PlannedRun.of(step.experiment(), home.experiments(), step.settings()).plan();
+      return TimeForecast.of(plan, Batches.onThisMachine(plan));
+    } catch (UserException _) {
+      return "";
     }
   }
 

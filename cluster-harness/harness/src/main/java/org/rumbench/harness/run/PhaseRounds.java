@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -135,9 +136,14 @@ final class PhaseRounds {
       rivals.keySet().removeIf(other -> !compared.contains(cell) || !compared.contains(other) || other.equals(cell)
           || track(other).turns.size() != track.turns.size());
       List<Integer> dropped = dropped(track).stream().boxed().toList();
+      List<Block> own = blocks.getOrDefault(cell, List.of());
+      SortedMap<String, String> kept = new TreeMap<>();
+      if (!dropped.isEmpty()) {
+        operations(own).forEach(operation -> kept.put(operation, PhaseTurns.encode(total(own, operation))));
+      }
       records.put(cell, new PhaseTurns(track.turns.size(), dropped, isBusy(track), track.stopWaitNanos / 1e9,
           baseRate > 0 ? Double.valueOf(baseRate) : null,
-          hasValues(track) ? values(cell, blocks.getOrDefault(cell, List.of()), rivals) : List.of()));
+          hasValues(track) ? values(cell, own, rivals) : List.of(), kept));
     }
     return records;
   }
@@ -203,8 +209,7 @@ final class PhaseRounds {
     }
     List<PairedValue> values = new ArrayList<>();
     for (String operation : operations(own)) {
-      Histogram all = TurnSample.newHistogram();
-      histograms(own, operation).forEach(all::add);
+      Histogram all = total(own, operation);
       for (PairedStatistic statistic : PERCENTILES) {
         long nanos = all.getValueAtPercentile(100 * statistic.fraction());
         values.add(new PairedValue(statistic, operation, (double) nanos, all.getTotalCount(),
@@ -213,6 +218,12 @@ final class PhaseRounds {
       }
     }
     return values;
+  }
+
+  private static Histogram total(List<Block> blocks, String operation) {
+    Histogram all = TurnSample.newHistogram();
+    histograms(blocks, operation).forEach(all::add);
+    return all;
   }
 
   private static List<PairedError> errors(

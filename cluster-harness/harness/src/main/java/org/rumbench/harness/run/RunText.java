@@ -3,6 +3,7 @@ package org.rumbench.harness.run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.NextStep;
 import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
@@ -42,6 +44,7 @@ public final class RunText {
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = WhatIf.answer(run.record(), studies);
     List<String> parts = new ArrayList<>(answer(run.record(), answer, AnswerText.full(answer.table())));
+    parts.add(wrapEach(NextStep.alternatives(record, answer).stream()));
     parts.add(wrapEach(Warning.details(answer.warnings()).stream()));
     parts.add(WhatIfText.render(run.record()));
     parts.add(GoalTable.render(record));
@@ -59,7 +62,8 @@ public final class RunText {
     StoredRun run = Studies.complete(stored);
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = WhatIf.answer(run.record(), studies);
-    List<String> parts = new ArrayList<>(answer(run.record(), answer, AnswerText.fitted(answer.table())));
+    List<String> parts = new ArrayList<>(answer(run.record(), answer, AnswerText.brief(answer.table())));
+    parts.add(wrapEach(Stream.of(Warning.line(answer.warnings()))));
     StudyView answering = answer.study();
     if (answering != null && answer.table().columns().isEmpty()) {
       answering.blocks().stream().filter(block -> !(block instanceof StudyView.Note)).map(RunText::block)
@@ -76,7 +80,14 @@ public final class RunText {
   private static List<String> answer(RunRecord run, RunAnswer answer, String table) {
     return List.of(
         wrapEach(answer.lines().lines()) + WhatIfText.advisedLines(run) + wrapEach(answer.details().lines()),
-        SuiteMeanTable.render(run, answer.metrics()), table, wrapEach(Warning.lines(answer.warnings()).stream()));
+        SuiteMeanTable.render(run, answer.metrics()), table);
+  }
+
+  /// The next step in two lines, if there is one. `duration` plans it, and may return an empty text.
+  public static Optional<String> nextStep(StoredRun stored, Function<NextStep, String> duration) {
+    StoredRun run = Studies.complete(stored);
+    return NextStep.of(VariantCells.defaults(run.record()), WhatIf.answer(run.record(), Studies.views(run)))
+        .map(step -> wrap(step.lead(duration.apply(step)), TABLE_COLUMNS) + "  " + step.command() + "\n");
   }
 
   private static String wrapEach(Stream<String> paragraphs) {

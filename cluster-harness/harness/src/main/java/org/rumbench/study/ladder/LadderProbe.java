@@ -149,7 +149,8 @@ final class LadderProbe implements Probe {
       String name = step.phase().name();
       if (name.equals(fullStep)) {
         marks.add(new Mark(MarkKind.GROWING_BACKLOG, "phase " + name + " ended early and counts as not sustained, "
-            + "because its simulated files filled the heap; raise jvm.heapMiB").inPhase(name));
+            + "because its simulated files filled the heap; raise jvm.heapMiB").inPhase(name)
+            .withRemedy("jvm.heapMiB", 2 * (JvmMemory.heapBytes(context.settings()) >> 20)));
       } else if (step.load().hasGrowingBacklog(1) && !step.phase().isOverloaded()) {
         marks.add(new Mark(MarkKind.GROWING_BACKLOG, String.format(Locale.ROOT,
             "phase %s: the compaction backlog grew by %.0f %% of the live data, so its rate is not sustained",

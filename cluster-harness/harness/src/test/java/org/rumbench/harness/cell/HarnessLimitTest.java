@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PlannedRun;
+import org.rumbench.result.Mark;
 
 final class HarnessLimitTest {
   private static final Configuration CLUSTER =
@@ -29,6 +31,9 @@ final class HarnessLimitTest {
       double driver, double loop, double machine, double reads, String key, String value, String reason) {
     HarnessLimit.Load load = new HarnessLimit.Load(driver, loop, machine, reads);
 
-    assertThat(HarnessLimit.reason(load, 64, CLUSTER.with(Map.of(key, value))).orElse("none")).containsPattern(reason);
+    Optional<Mark> warning = HarnessLimit.warning(load, 64, CLUSTER.with(Map.of(key, value)));
+
+    assertThat(warning.map(Mark::reason).orElse("none")).containsPattern(reason);
+    assertThat(warning.map(Mark::remedy).orElse("")).isEqualTo(reason.replaceFirst(".*?(cluster\\S+|$).*", "$1"));
   }
 }

@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.NextStep;
 import org.rumbench.analysis.RunAnswer;
-import org.rumbench.analysis.Warning;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -28,7 +28,7 @@ class RemediesTest {
     for (String name : List.of("quickstart", "superseded/larger-than-memory")) {
       StoredRun run = Studies.complete(
           RunStore.load(RunArchive.unpack(CHECKOUT.resolve("results/published/" + name + ".zip"), directory)));
-      String lines = String.join(" ", Warning.lines(RunAnswer.of(run.record(), List.of()).warnings()));
+      String lines = String.join(" ", NextStep.alternatives(run.record(), RunAnswer.of(run.record(), List.of())));
       List<String> remedies = SiteLinks.matches("add (--[^()]+)\\)", lines);
 
       assertThat(remedies).as(lines).isNotEmpty();

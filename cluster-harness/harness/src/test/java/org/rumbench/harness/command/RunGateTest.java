@@ -78,6 +78,6 @@ class RunGateTest {
         .anyMatch(line -> line.matches("records: .* 1 field of 200 bytes each; 5[01] kB with keys"));
     assertThat(RunAnswer.of(run, List.of()).warnings())
         .anyMatch(warning -> warning.detail().contains("p99.9 needs 10,000 samples and had")
-            && warning.remedy().matches("--seconds \\d\\d"));
+            && warning.remedy().text().matches("add --seconds \\d\\d"));
   }
 }

@@ -12,19 +12,20 @@ import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 
 class FirstScreenTextTest {
-  /// The paths of the results, the details and the report.
-  private static final int CLOSING_LINES = 3;
+  /// The next step, and the paths of the results, the details and the report.
+  private static final int CLOSING_LINES = 7;
 
   @Test
-  void theQuickstartEndsWithin35LinesAndResultsShowHasTheRest(@TempDir Path root) throws IOException {
+  void theQuickstartHasALinePerDesignAndResultsShowHasTheRest(@TempDir Path root) throws IOException {
     StoredRun run = RunStore.load(RunArchive.unpack(Path.of("../../results/published/quickstart.zip"), root));
 
     String screen = RunText.firstScreen(run);
 
-    assertThat(screen.lines()).hasSizeLessThanOrEqualTo(35 - CLOSING_LINES)
+    assertThat(screen.lines()).hasSizeLessThanOrEqualTo(30 - CLOSING_LINES)
         .allMatch(line -> line.length() <= 100);
-    assertThat(screen).containsSubsequence("update p99", "read p99", "throughput", "amplification", "memory per")
-        .contains("\nFloor", "x worse", "20 MB").doesNotContain(" / ", "MiB", "cell", "point", "turns", "rank");
+    assertThat(screen).containsSubsequence("amplification", "throughput", "update p99", "read p99")
+        .containsPattern("\nleveled .*\nsize-tiered .*\nbitcask .*\nwisckey .*\nfloor ")
+        .contains("20 MB").doesNotContain(" / ", "MiB", "cell", "point", "memory per", "x to ", "add --", "Not comparable");
     assertThat(RunText.render(run)).contains("+/-", "bitcask / leveled", "Data: 20 MB");
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -58,14 +57,12 @@ class SuiteMeanTest {
 
   /// In this run, throughput was not steady in B and D.
   @Test
-  void theFindingLeavesOutWorkloadsWithAWarning() {
-    double product = Stream.of("a", "c", "f")
-        .mapToDouble(point -> throughput("bitcask", point) / throughput("leveled", point))
-        .reduce(1, (left, right) -> left * right);
+  void theFindingHasTheMeansOfTheTable() {
+    SuiteMean mean = SuiteMean.of(run, List.of(Metric.MAX_THROUGHPUT)).getFirst();
 
     assertThat(RunAnswer.of(run, List.of()).sentence())
-        .startsWith("Throughput over A, C and F, where this metric has no warning, best first: bitcask")
-        .contains(String.format(Locale.ROOT, "leveled %.2f× worse", Math.cbrt(product)), "leveled (Java binding)");
+        .startsWith("Throughput over A, B, C, D and F, best first: bitcask")
+        .contains(mean.entries().stream().map(mean::text).toList());
   }
 
   @Test

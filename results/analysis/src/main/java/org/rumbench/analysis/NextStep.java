@@ -1,0 +1,107 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.rumbench.result.RunRecord;
+
+/// The one command that a run's first screen suggests. A wrong value comes before an undecided pair.
+///
+/// @param purpose    words that follow "Next,"
+/// @param command    the whole command
+/// @param experiment the built-in experiment that it runs; empty if it adds to the run's own command
+/// @param settings   those of its options that the run's own command lacks
+public record NextStep(String purpose, String command, String experiment, Map<String, String> settings) {
+  private static final String TAIL_LATENCY = "tail-latency";
+
+  /// Empty if nothing is in doubt, or if no option of the run's command would help.
+  public static Optional<NextStep> of(RunRecord run, RunAnswer answer) {
+    if (!run.provenance().commandLine().matches("(?s)\\./rumbench (run|rerun) .*")) {
+      return Optional.empty();
+    }
+    Optional<NextStep> tails = UndecidedTails.sentence(run, answer.table()).flatMap(_ -> tailLatency(run));
+    // A longer run on this machine would hardly separate the tails either.
+    List<Warning> warnings = answer.warnings().stream()
+        .filter(each -> tails.isEmpty() || !each.isOfTails())
+        .sorted(Comparator.comparing(Warning::group)).toList();
+    return warnings.stream().flatMap(each -> lifting(run, each, warnings).stream()).findFirst()
+        .or(() -> tails)
+        .or(() -> undecided(run, answer.table()).stream().filter(Undecided::isWhole)
+            .flatMap(each -> adding(run, "to decide " + each.noun, each.remedy).stream()).findFirst());
+  }
+
+  /// The remedies of warnings with one summary are taken together, or the command would end with that summary again.
+  private static Optional<NextStep> lifting(RunRecord run, Warning warning, List<Warning> all) {
+    if (warning.remedy().equals(Remedy.IDLE_MACHINE)) {
+      return Optional.of(new NextStep("on an idle machine", run.provenance().commandLine(), "", Map.of()));
+    }
+    Remedy merged = Remedy.merged(all.stream()
+        .filter(each -> each.group() == warning.group() && each.summary().equals(warning.summary()))
+        .map(Warning::remedy).toList());
+    return adding(run, warning.group().purpose(warning.summary()), merged);
+  }
+
+  private static Optional<NextStep> adding(RunRecord run, String purpose, Remedy remedy) {
+    return Optional.of(new NextStep(purpose, run.provenance().commandLine() + remedy.options(), "", remedy.settings()))
+        .filter(_ -> !remedy.settings().isEmpty());
+  }
+
+  /// For the run's designs and its YCSB workload. A trace, a workload file and plugins would need the user's paths.
+  private static Optional<NextStep> tailLatency(RunRecord run) {
+    Map<String, String> configuration = run.provenance().configuration();
+    String workload = configuration.getOrDefault("workload.spec", "");
+    String designs = String.join(",", run.experiment().designs());
+    if (!workload.matches("[a-f]") || !designs.matches("[\\w,-]+") || configuration.containsKey("plugins.files")
+        || !configuration.getOrDefault("workload.trace", "-").equals("-")) {
+      return Optional.empty();
+    }
+    Map<String, String> settings = new TreeMap<>();
+    StringBuilder command = new StringBuilder("./rumbench run " + TAIL_LATENCY);
+    if (!workload.equals("a")) {
+      settings.put("workload.spec", workload);
+      command.append(" --workload ").append(workload);
+    }
+    if (!designs.equals("leveled,size-tiered,bitcask,wisckey")) {
+      settings.put("engines", designs);
+      command.append(" --engines ").append(designs);
+    }
+    return Optional.of(
+        new NextStep("to compare the tails on a modelled cloud disk", command.toString(), TAIL_LATENCY, settings));
+  }
+
+  /// A metric with pairs that more data may decide.
+  ///
+  /// @param isWhole whether none of its pairs is decided
+  private record Undecided(String noun, Remedy remedy, boolean isWhole) {}
+
+  private static List<Undecided> undecided(RunRecord run, AnswerTable table) {
+    List<Undecided> all = new ArrayList<>();
+    for (Metric metric : table.metrics()) {
+      List<Remedy> remedies = RunWarnings.undecidedPairs(table).filter(pair -> pair.metric().equals(metric))
+          .filter(RunWarnings::needsMoreData).map(new Remedies(run)::narrower).toList();
+      boolean isWhole = table.entries().flatMap(entry -> entry.verdicts().stream())
+          .noneMatch(pair -> pair.metric().equals(metric) && pair.isDecided());
+      if (!remedies.isEmpty()) {
+        all.add(new Undecided(Headlines.noun(metric), Remedy.merged(remedies), isWhole));
+      }
+    }
+    return all;
+  }
+
+  /// Every remedy of a run, for its details: those of the warnings, and then those of the undecided pairs.
+  public static List<String> alternatives(RunRecord run, RunAnswer answer) {
+    Stream<String> ofPairs = AnswerSentence.grouped(undecided(run, answer.table()), each -> each.remedy.text())
+        .entrySet().stream().map(each -> "Some pairs are undecided in %s (%s)."
+            .formatted(RunFinding.list(each.getValue().stream().map(Undecided::noun).toList()), each.getKey()));
+    return Stream.concat(Warning.lines(answer.warnings()).stream(), ofPairs).toList();
+  }
+
+  /// The words before the command. `duration` is empty where nobody has planned it.
+  public String lead(String duration) {
+    return "Next, " + purpose + (duration.isEmpty() ? " (--plan gives the duration):" : " (about " + duration + "):");
+  }
+}

@@ -1,0 +1,31 @@
+package org.rumbench.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.rumbench.result.RunRecord;
+
+/// Says why a run on this machine's own disk has compared the tails of its designs, and cannot rank them.
+final class UndecidedTails {
+  private UndecidedTails() {}
+
+  /// Empty if the table shows some tail as worse or better than another, or if none was compared.
+  static Optional<String> sentence(RunRecord run, AnswerTable table) {
+    List<PairVerdict> pairs = table.entries().flatMap(entry -> entry.verdicts().stream())
+        .filter(pair -> pair.metric().isLatency()).toList();
+    boolean isOfOnePoint = table.rows().stream().allMatch(row -> row.point().isEmpty())
+        && pairs.stream().allMatch(pair -> pair.subject().sweep().equals(pair.reference().sweep()));
+    boolean isOpen = pairs.stream()
+        .anyMatch(pair -> pair.isCompared() && pair.outcome() == PairVerdict.Outcome.UNDECIDED);
+    boolean isRanked = table.entries().flatMap(entry -> Stream.ofNullable(entry.placing().toBest()))
+        .anyMatch(pair -> pair.metric().isLatency() && pair.isDecided());
+    if (!isOfOnePoint || !isOpen || isRanked
+        || run.cells().stream().anyMatch(cell -> cell.isSimulated() || cell.hasEmulatedDisk())) {
+      return Optional.empty();
+    }
+    return Optional.of(CpuContention.sentences(run, table.metrics()).isEmpty()
+        ? "This run cannot rank the tails: they differ less between the designs than they vary on this machine."
+        : "This machine cannot rank the tails: on its " + run.provenance().cores()
+            + " cores, slow requests often wait for a CPU, not the disk.");
+  }
+}

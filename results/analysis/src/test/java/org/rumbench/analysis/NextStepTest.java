@@ -1,0 +1,85 @@
+package org.rumbench.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunFixture;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
+import org.rumbench.result.TurnFixture;
+
+final class NextStepTest {
+  private static final String COMMAND = "./rumbench run --workload b";
+
+  private static RunRecord tied;
+
+  @BeforeAll
+  static void measure(@TempDir Path root) throws IOException {
+    RunFixture.Plan plan =
+        new RunFixture.Plan("r", 7, List.of("leveled", "bitcask"), "", List.of(), 1, 8, 2_000, "", "");
+    RunRecord run = TurnFixture.inTurns(RunFixture.write(new RunStore(root), plan).record(), _ -> 1);
+    tied = ChangedRuns.settings(
+        ChangedRuns.cells(run, cell -> cell.withMarks(List.of())), Map.of("workload.spec", "b"), COMMAND);
+  }
+
+  private static RunRecord with(Mark... marks) {
+    return ChangedRuns.cells(tied, cell -> cell.design().equals("bitcask") ? cell.withMarks(List.of(marks)) : cell);
+  }
+
+  private static Optional<String> command(RunRecord run) {
+    return NextStep.of(run, RunAnswer.of(run, List.of())).map(NextStep::command);
+  }
+
+  @Test
+  void undecidedTailsGetOneSentenceAndLeadToTailLatency() {
+    RunAnswer answer = RunAnswer.of(tied, List.of());
+
+    assertThat(answer.details()).containsOnlyOnce("cannot rank the tails");
+    assertThat(Warning.line(answer.warnings())).doesNotContain("throughput");
+    assertThat(command(tied)).hasValue("./rumbench run tail-latency --workload b --engines leveled,bitcask");
+  }
+
+  @Test
+  void theRemedyIsAFieldOfTheMarkAndNotItsWords() {
+    Mark cold = new Mark(MarkKind.COLD_JVM, "set workload.records=7").inPhase(Phase.MAX);
+
+    assertThat(command(with(cold.withRemedy("jvm.jitWarmUpSeconds", 60))))
+        .hasValue(COMMAND + " --set jvm.jitWarmUpSeconds=60");
+    assertThat(command(with(cold)).orElseThrow()).startsWith(COMMAND + " --set max.seconds=");
+    assertThat(command(with(cold.withRemedy("a; rm", 1))).orElseThrow()).doesNotContain("rm");
+  }
+
+  @Test
+  void aBusyNeighbourAnOverloadAndUnequalMemoryAreFlaggedAndComeFirst() {
+    RunRecord busy = with(new Mark(MarkKind.DISTURBED, MarkCause.STEAL_TIME, "").inPhase(Phase.MAX));
+    RunRecord overloaded = with(new Mark(MarkKind.OVERLOADED, "").inPhase(Phase.RUN));
+    RunRecord unequal = with(new Mark(MarkKind.OVER_BUDGET, ""));
+
+    assertThat(line(busy)).contains("Noisy machine");
+    assertThat(command(busy)).hasValue(COMMAND);
+    assertThat(line(overloaded)).contains("Not comparable: bitcask did not sustain the offered rate");
+    assertThat(command(overloaded)).hasValue(COMMAND + " --set run.rate=500");
+    assertThat(line(unequal)).contains("Not comparable: bitcask exceeded the memory budget");
+    assertThat(command(unequal).orElseThrow()).startsWith(COMMAND + " --set memory.budgetMiB=");
+  }
+
+  private static String line(RunRecord run) {
+    return Warning.line(RunAnswer.of(run, List.of()).warnings());
+  }
+
+  @Test
+  void aCommandThatTakesNoSuchOptionsGetsNoStep() {
+    assertThat(command(ChangedRuns.settings(tied, Map.of(), "./rumbench advise --data 1GB"))).isEmpty();
+  }
+}
