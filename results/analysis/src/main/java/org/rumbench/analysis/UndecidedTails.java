@@ -24,8 +24,8 @@ final class UndecidedTails {
       return Optional.empty();
     }
     return Optional.of(CpuContention.sentences(run, table.metrics()).isEmpty()
-        ? "This run cannot rank the tails: they differ less between the designs than they vary on this machine."
+        ? "This run cannot rank the tails: they vary more on this machine than between the designs."
         : "This machine cannot rank the tails: on its " + run.provenance().cores()
-            + " cores, slow requests often wait for a CPU, not the disk.");
+            + " cores, many slow requests wait for a CPU.");
   }
 }

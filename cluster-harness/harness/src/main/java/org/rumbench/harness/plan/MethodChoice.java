@@ -57,11 +57,10 @@ public final class MethodChoice {
   }
 
   /// The script of the floor beside cells with the script `measured`. It has no store to precondition. Where it can
-  /// rehearse, that replaces the warm-up, and may take half as long again.
+  /// rehearse, that replaces the warm-up.
   public static CellScript ofFloor(Configuration settings, List<PhasePlan> phases, CellScript measured) {
     Configuration unaged = settings.with(Map.of(MethodKeys.PRECONDITIONING.name(), "0"));
-    Configuration rehearsed = unaged.with(Map.of(MethodKeys.OVERWRITES.name(), "0",
-        MethodKeys.JIT_SECONDS.name(), Long.toString(3 * MethodKeys.JIT_SECONDS.in(settings) / 2)));
+    Configuration rehearsed = unaged.with(Map.of(MethodKeys.OVERWRITES.name(), "0"));
     CellScript withoutWarmUp = new MethodChoice(rehearsed, phases).script();
     CellScript own = (withoutWarmUp.jit().rehearsalSeconds() > 0
         ? withoutWarmUp

@@ -25,7 +25,8 @@ class FirstScreenTextTest {
         .allMatch(line -> line.length() <= 100);
     assertThat(screen).containsSubsequence("amplification", "throughput", "update p99", "read p99")
         .containsPattern("\nleveled .*\nsize-tiered .*\nbitcask .*\nwisckey .*\nfloor ")
-        .contains("20 MB").doesNotContain(" / ", "MiB", "cell", "point", "memory per", "x to ", "add --", "Not comparable");
+        .contains("20 MB").doesNotContain(" / ", "MiB", "cell", "point")
+        .doesNotContain("memory per", "x to ", "add --", "Not comparable");
     assertThat(RunText.render(run)).contains("+/-", "bitcask / leveled", "Data: 20 MB");
   }
 
