@@ -36,6 +36,9 @@ enum MethodPart {
 
   /// Why two summaries of one run cannot be compared in a metric.
   static Optional<String> obstacle(Metric metric, CellSummary subject, CellSummary reference) {
+    if (ShortReplays.areUnequal(subject, reference)) {
+      return Optional.of(ShortReplays.UNEQUAL);
+    }
     boolean isOfOnePoint =
         VariantCells.defaultPoint(subject.sweep()).equals(VariantCells.defaultPoint(reference.sweep()));
     return Stream.of(values())

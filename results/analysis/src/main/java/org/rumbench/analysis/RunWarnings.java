@@ -153,7 +153,7 @@ public final class RunWarnings {
       return Optional.of(new Warning(Group.TOO_SHORT, noun, remedies.longer(pair.subject().shown(), phase), detail));
     }
     if (obstacle.equals(PairEvidence.DISTURBED) || pair.warnings().stream().anyMatch(BARRING::contains)
-        || pair.lacksMetric()) {
+        || pair.lacksMetric() || obstacle.equals(ShortReplays.UNEQUAL)) {
       return Optional.empty();
     }
     Remedy remedy = obstacle.equals(PairEvidence.UNEQUAL_RATES) ? remedies.lowerRate(phase) : Remedy.NONE;

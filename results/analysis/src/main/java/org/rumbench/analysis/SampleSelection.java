@@ -44,6 +44,7 @@ record SampleSelection(PointPair point, Metric metric) {
     String refusal = all.isEmpty()
         ? "the base has no value"
         : point.isOfTwoTimes() ? "only one run is simulated" : otherRate();
+    refusal = ShortReplays.areUnequal(point.base(), point.candidate()) ? ShortReplays.UNEQUAL : refusal;
     if (!refusal.isEmpty()) {
       return Optional.of(refused(refusal));
     }

@@ -3,6 +3,7 @@ package org.rumbench.analysis;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +21,10 @@ import org.rumbench.result.VariantCells;
 /// Finds the designs that ended a trace early. The trace's length comes from the recorded plan, which older runs and
 /// cells that never started have too.
 final class ShortReplays {
+  static final String UNEQUAL = "they replayed unequal parts of the trace";
+
+  /// At its recorded times, a replay may end with a few operations in flight.
+  private static final double MIN_EQUAL_SHARE = 0.99;
   /// The plan's line on a trace. In a run with several traces, it names its points.
   private static final Pattern TRACE =
       Pattern.compile("trace(?: at (?<points>.+))?: [^:]+ format, (?<operations>[0-9,]+) operations on .*");
@@ -28,6 +33,15 @@ final class ShortReplays {
   private record Replay(CellSummary summary, long operations, long traceOperations) {}
 
   private ShortReplays() {}
+
+  /// Whether two replayed different parts of one trace, so that the slower may seem to write and store less.
+  static boolean areUnequal(CellSummary first, CellSummary second) {
+    List<Cell> cells = Stream.of(first, second).flatMap(each -> each.measured().stream()).toList();
+    boolean isOfOneTrace = cells.stream().allMatch(cell -> cell.workload().spec().equals("trace"))
+        && first.shown().workload().operationStreamHash().equals(second.shown().workload().operationStreamHash());
+    LongSummaryStatistics replayed = cells.stream().mapToLong(ShortReplays::endedOperations).summaryStatistics();
+    return isOfOneTrace && (double) replayed.getMin() < MIN_EQUAL_SHARE * (double) replayed.getMax();
+  }
 
   /// One warning, whose first clause has the shortest replay; none if all were whole.
   static Stream<Warning> warnings(RunRecord run) {

@@ -61,7 +61,11 @@ public final class AutoMemory {
 
   /// Whether the budget depends on a [KeyMemory].
   static boolean fitsKeys(Configuration settings, Set<String> explicit) {
-    return applies(settings) && FIT_KEYS.in(settings) && !explicit.contains(MemoryBudget.KEY);
+    return choosesBudget(settings, explicit) && FIT_KEYS.in(settings);
+  }
+
+  static boolean choosesBudget(Configuration settings, Set<String> explicit) {
+    return applies(settings) && !explicit.contains(MemoryBudget.KEY);
   }
 
   /// Adds what it chooses. Keys that the experiment or the user set (`explicit`) keep their values. If it [#fitsKeys],

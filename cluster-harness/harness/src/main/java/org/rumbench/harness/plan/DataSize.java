@@ -4,9 +4,10 @@ import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
@@ -59,9 +60,12 @@ public final class DataSize {
     return withRecords(settings, records);
   }
 
-  /// The settings with so many records.
+  /// The settings with so many records, all of them loaded.
   public static Configuration withRecords(Configuration settings, long records) {
-    return settings.with(Map.of(WorkloadSettings.RECORDS, Long.toString(records)));
+    SortedMap<String, String> texts = new TreeMap<>(settings.texts());
+    texts.keySet().removeAll(WorkloadSettings.PARTIAL_LOAD);
+    texts.put(WorkloadSettings.RECORDS, Long.toString(records));
+    return new Configuration(texts);
   }
 
   /// The live bytes of a node that fill the tree of each design; 0 if none has a tree. Refuses sizes without a limit.

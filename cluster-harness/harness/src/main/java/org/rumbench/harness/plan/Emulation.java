@@ -65,7 +65,7 @@ public final class Emulation {
     Map<String, String> implied = new TreeMap<>(FIXED);
     if (!settings.target().isBare()) {
       implied.put("cluster.storageThreads", Integer.toString(READ_THREADS + 1));
-    } else if (!ClientThreadSettings.areOn(settings)) {
+    } else if (!ClientThreadSettings.areOn(settings) && !Concurrency.THREADS.isOn(settings)) {
       implied.put("readThreads", Integer.toString(READ_THREADS));
     }
     return implied;

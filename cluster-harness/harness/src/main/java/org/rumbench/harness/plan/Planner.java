@@ -363,13 +363,14 @@ final class Planner {
     KeyEffects.checkOverrides(assignments);
     return located(assignments, () -> {
       Configuration resolved = precedence.resolve(assignments, listed);
-      List<PhasePlan> phases = PhaseLength.withoutSkipped(resolved, withoutOmitted(resolved, listed));
+      boolean showsTimings = experiment.showsTimings() && !UndecidedTimings.areSkipped(resolved);
+      List<PhasePlan> phases = TracePhases.replaying(
+          resolved, PhaseLength.withoutSkipped(resolved, withoutOmitted(resolved, listed)), showsTimings);
       Configuration configuration = JvmMemory.effective(forPhases(resolved, assignments, phases), phases,
           Assignment.texts(assignments).keySet(), factories(designs));
       List<String> having = factories(designs).stream()
           .filter(design -> SpaceLadders.hasStep(design, configuration, label.containsKey(SpaceLadders.KEY)))
           .map(EngineFactory::name).toList();
-      boolean showsTimings = experiment.showsTimings() && !UndecidedTimings.areSkipped(configuration);
       CellScript script = new MethodChoice(configuration, phases).script(having, factories, showsTimings, assignments);
       PlannedPoint point = new PlannedPoint(
           label, having, phases, assignments, configuration, WorkloadSettings.workload(configuration), script);

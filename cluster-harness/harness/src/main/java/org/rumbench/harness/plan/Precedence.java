@@ -85,6 +85,11 @@ final class Precedence {
       merged = DataSize.withGivenBytes(merged);
       explicit.put(WorkloadSettings.RECORDS, merged.text(WorkloadSettings.RECORDS));
     }
+    boolean isSizedFirst =
+        AutoMemory.choosesBudget(merged, explicit.keySet()) && merged.doubleOf("memory.dataRatio") == 0;
+    if (isSizedFirst) {
+      merged = withFilledTree(merged, explicit, assignments);
+    }
     merged = PhaseLength.effective(merged, given.keySet(), experiment.phases());
     merged = AutoMemory.withDeepTree(merged, overrides.keySet());
     if (AutoMemory.fitsKeys(merged, explicit.keySet())) {
@@ -93,10 +98,7 @@ final class Precedence {
     merged = AutoMemory.effective(merged, explicit.keySet(), keyMemory, designs(assignments));
     merged = ExternalEngines.effective(merged, explicit.keySet(), designs(assignments));
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
-    if (DataSize.FILL_TREE.in(merged) && !explicit.containsKey(WorkloadSettings.RECORDS)) {
-      double nodeBytes = treeBytes > 0 ? treeBytes : DataSize.treeBytes(merged, designs(assignments));
-      merged = nodeBytes == 0 ? merged : DataSize.withBytes(merged, nodeBytes);
-    }
+    merged = isSizedFirst ? merged : withFilledTree(merged, explicit, assignments);
     merged = SpaceLadders.effective(merged, designs(assignments));
     for (PlanExtension extension : PlanExtension.ALL) {
       Map<String, String> defaults = new TreeMap<>(extension.defaults(merged, experiment.phases()));
@@ -116,6 +118,15 @@ final class Precedence {
       merged = extension.effective(merged, explicit);
     }
     return merged;
+  }
+
+  private Configuration withFilledTree(
+      Configuration merged, Map<String, String> explicit, List<Assignment> assignments) {
+    if (!DataSize.FILL_TREE.in(merged) || explicit.containsKey(WorkloadSettings.RECORDS)) {
+      return merged;
+    }
+    double nodeBytes = treeBytes > 0 ? treeBytes : DataSize.treeBytes(merged, designs(assignments));
+    return nodeBytes == 0 ? merged : DataSize.withBytes(merged, nodeBytes);
   }
 
   /// Adds the operations of the phases and of the warm-up.

@@ -16,10 +16,18 @@ final class TracePhases {
 
   private TracePhases() {}
 
-  /// Gives the phases without an operation limit equal parts of what the others leave, and lifts default durations.
+  /// The phases that replay a trace. Where only counts are shown, the first one replays all of it.
+  static List<PhasePlan> replaying(Configuration settings, List<PhasePlan> phases, boolean showsTimings) {
+    return showsTimings || settings.text(TraceSettings.KEY).equals("-") ? phases : List.of(phases.getFirst());
+  }
+
+  /// Gives the phases without an operation limit equal parts of what the others leave. Lifts the durations that were
+  /// not chosen for this trace: the defaults, and those of the experiment if the command line names the trace.
   static Configuration effective(Configuration settings, List<Assignment> assignments, List<PhasePlan> phases) {
     TraceReplay replay = TraceSettings.replay(settings);
     Set<String> explicit = Assignment.texts(assignments).keySet();
+    boolean isTraceGiven = assignments.stream()
+        .anyMatch(each -> each.key().equals(TraceSettings.KEY) && each.layer() == Assignment.Layer.COMMAND_LINE);
     long total = replay.trace().summary().operations();
     long[] limits =
         phases.stream().mapToLong(phase -> Math.min(total, settings.longOf(phase.name() + ".operations"))).toArray();
@@ -39,7 +47,9 @@ final class TracePhases {
             + "lower the other phases' operations, or run the experiment replay", total, name));
       }
       String arrival = arrival(settings, assignments, phases.get(i), replay);
-      long seconds = explicit.contains(name + ".seconds") || arrival.equals("ramp")
+      boolean isLimited = assignments.stream().anyMatch(each -> each.key().equals(name + ".seconds")
+          && (!isTraceGiven || each.layer().compareTo(Assignment.Layer.POINT) >= 0));
+      long seconds = isLimited || arrival.equals("ramp")
           ? settings.longOf(name + ".seconds")
           : TraceSettings.UNLIMITED_SECONDS;
       if (arrival.equals(PhasePlan.RECORDED)) {

@@ -1,5 +1,6 @@
 package org.rumbench.harness.plan;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,7 +29,7 @@ final class UndecidedTimings {
       arguments.put(SKIP.name(), "false");
       return arguments;
     }
-    for (PhasePlan phase : plan.phases()) {
+    for (PhasePlan phase : TraceSettings.isOn(plan.base()) ? List.<PhasePlan>of() : plan.phases()) {
       arguments.put(phase.name() + ".seconds", "1");
       if (!phase.isClosed(plan.base())) {
         arguments.put(phase.name() + ".rate", TOKEN_RATE);

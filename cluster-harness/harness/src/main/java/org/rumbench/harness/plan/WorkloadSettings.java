@@ -38,6 +38,8 @@ final class WorkloadSettings {
 
   private static final String INSERT_START = Settings.YCSB_PREFIX + "insertstart";
   private static final String INSERT_COUNT = Settings.YCSB_PREFIX + "insertcount";
+  /// They load a part of the records, and hold only with the workload file's own count.
+  static final Set<String> PARTIAL_LOAD = Set.of(INSERT_START, INSERT_COUNT);
 
   private final Function<String, WorkloadFiles.Content> reader;
   private final Map<String, WorkloadFiles.Content> files = new HashMap<>();

@@ -17,6 +17,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.AdHocExperiment;
 import org.rumbench.harness.plan.PlannedRun;
@@ -128,6 +131,22 @@ class WholeTraceTest {
     run("replay", "run.operations=1000 engines=bitcask,leveled", ExperimentRun.FINE);
 
     assertSaid("each design replayed 1,000 of 2,400");
+  }
+
+  @Test
+  void unequalReplaysGetNoVerdict() throws IOException, InterruptedException {
+    Path file = Files.writeString(directory.resolve("cut.yaml"), """
+        designs: [leveled, bitcask]
+        points:
+          whole: {settings: {run.operations: 2400}}
+          cut: {settings: {run.operations: 1000}}
+        phases: [{name: run, arrival: recorded}]
+        """);
+    run(file.toString(), "engines=", ExperimentRun.FINE);
+    List<CellSummary> all = CellSummary.of(RunStore.load(directory.resolve("run0")).record());
+
+    assertThat(PairVerdict.of(Metric.ENGINE_WRITE, all.get(0), all.get(1)).words()).doesNotContain("unequal parts");
+    assertThat(PairVerdict.of(Metric.ENGINE_WRITE, all.get(0), all.get(2)).words()).contains("unequal parts");
   }
 
   @Test
