@@ -19,12 +19,13 @@ import org.jspecify.annotations.Nullable;
 /// @param filesystem file system and device that held the data.
 /// @param javaVersion java runtime version.
 /// @param jvmFlags flags of the measured virtual machines.
-/// @param configuration every configuration key with its effective value.
+/// @param configuration every configuration key with its effective value, outside the points.
 /// @param startTime wall-clock start, ISO 8601 with zone.
 /// @param commandLine command line that started the run.
 /// @param cache page cache treatment, equal for all cells.
 /// @param cellOrder cell ids in the order in which they really ran.
 /// @param explicitKeys keys set by the experiment file, a workload file or the command line; absent in older records.
+/// @param points the points whose values differ from the configuration; absent without any, and in older records.
 /// @param digest SHA-256 over this section without this field.
 public record Provenance(
     String commit,
@@ -44,6 +45,7 @@ public record Provenance(
     CacheState cache,
     List<String> cellOrder,
     @Nullable List<String> explicitKeys,
+    @Nullable List<PointValues> points,
     String digest) {
 
   /// Copies the collections.
@@ -52,6 +54,17 @@ public record Provenance(
     configuration = Collections.unmodifiableSortedMap(new TreeMap<>(configuration));
     cellOrder = List.copyOf(cellOrder);
     explicitKeys = explicitKeys == null ? null : List.copyOf(explicitKeys);
+    points = points == null ? null : List.copyOf(points);
+  }
+
+  /// A provenance without the values of its points.
+  public Provenance(
+      String commit, boolean isDirty, long seed, String host, String cpu, int cores, long memoryBytes, String kernel,
+      String filesystem, String javaVersion, List<String> jvmFlags, SortedMap<String, String> configuration,
+      String startTime, String commandLine, CacheState cache, List<String> cellOrder,
+      @Nullable List<String> explicitKeys, String digest) {
+    this(commit, isDirty, seed, host, cpu, cores, memoryBytes, kernel, filesystem, javaVersion, jvmFlags, configuration,
+        startTime, commandLine, cache, cellOrder, explicitKeys, null, digest);
   }
 
   /// A provenance that does not say which keys were set explicitly.
@@ -66,6 +79,6 @@ public record Provenance(
   /// Returns this provenance with the given order of cells.
   public Provenance withCellOrder(List<String> order) {
     return new Provenance(commit, isDirty, seed, host, cpu, cores, memoryBytes, kernel, filesystem, javaVersion,
-        jvmFlags, configuration, startTime, commandLine, cache, order, explicitKeys, "");
+        jvmFlags, configuration, startTime, commandLine, cache, order, explicitKeys, points, "");
   }
 }

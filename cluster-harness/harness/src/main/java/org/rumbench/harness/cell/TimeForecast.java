@@ -82,7 +82,7 @@ public final class TimeForecast {
       seconds += seconds(cell) / speedups.getOrDefault(cell.id(), 1.0);
     }
     List<PlannedCell> alone = plan.cells().stream().filter(cell -> !speedups.containsKey(cell.id())).toList();
-    seconds += cooldownSeconds(withCells(plan, alone));
+    seconds += cooldownSeconds(plan.withCells(alone));
     seconds += TURN_OVERHEAD * Turns.groups(plan.cells()).stream().filter(Turns.Group::isInTurns)
         .flatMap(group -> group.cells().stream()).mapToDouble(cell -> seconds(cell) - setupSeconds(cell)).sum();
     seconds += FloorCell.ofLaterPoints(plan).stream().mapToDouble(TimeForecast::floorSeconds).sum();
@@ -105,11 +105,7 @@ public final class TimeForecast {
         .map(cell -> new PlannedCell(
             cell.design(), cell.sweep(), cell.repeat(), cell.configuration(), cell.phases(), cell.role()))
         .toList();
-    return of(withCells(plan, whole));
-  }
-
-  private static ExperimentPlan withCells(ExperimentPlan plan, List<PlannedCell> cells) {
-    return new ExperimentPlan(plan.experiment(), plan.base(), plan.designs(), plan.phases(), cells, plan.notices());
+    return of(plan.withCells(whole));
   }
 
   /// The part of each [Cooldown] that is left when the next cells have loaded and warmed up.

@@ -46,7 +46,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
   @Option(names = "--plan", description = "Print the plan without running it.")
   private boolean isPlan;
 
-  @Option(names = "--details", description = "Print the whole plan, and end with all tables and their legends.")
+  @Option(names = "--details",
+      description = "Print the whole plan, and end with all tables and their legends. With --plan, say why each "
+          + "derived setting has its value.")
   private boolean isDetailed;
 
   @Mixin
@@ -83,7 +85,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
     }
     PrintStream terminal = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     if (isPlan) {
-      printPlan(new ExperimentRun(Home.present(), line(), terminal), given);
+      ExperimentRun planned = new ExperimentRun(Home.present(), line(), terminal);
+      planned.setBrief(!isDetailed);
+      printPlan(planned, given);
       return 0;
     }
     CountDownLatch ended = new CountDownLatch(1);

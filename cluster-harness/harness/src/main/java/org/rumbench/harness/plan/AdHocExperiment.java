@@ -41,9 +41,7 @@ public final class AdHocExperiment {
   private static PlannedRun withNotice(PlannedRun run, String notice) {
     ExperimentPlan plan = run.plan();
     List<String> notices = Stream.concat(plan.notices().stream(), Stream.of(notice)).toList();
-    return new PlannedRun(
-        new ExperimentPlan(plan.experiment(), plan.base(), plan.designs(), plan.phases(), plan.cells(), notices),
-        run.given(), run.workloads());
+    return new PlannedRun(plan.with(plan.experiment(), notices), run.given(), run.workloads());
   }
 
   /// Titles the plan of such an experiment by its settings, which a rerun may have changed.
@@ -55,7 +53,7 @@ public final class AdHocExperiment {
     String name = WorkloadWords.isYcsb(plan.base()) ? "ycsb-" + spec.name() : "workload";
     YamlValue root = with(plan.experiment().document(), Map.of("name", name, "question", question(plan, spec)));
     ExperimentFile titled = ExperimentReader.read(root, "", _ -> {}).withAgainst(plan.experiment().against());
-    return new ExperimentPlan(titled, plan.base(), plan.designs(), plan.phases(), plan.cells(), plan.notices());
+    return plan.with(titled, plan.notices());
   }
 
   private static YamlValue with(YamlValue map, Map<String, String> texts) {

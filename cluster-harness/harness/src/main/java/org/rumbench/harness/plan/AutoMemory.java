@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Units;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Gives all designs one memory budget well below their data, and direct reads, wherever a run allows it. Unlike
@@ -22,7 +21,7 @@ public final class AutoMemory {
   private static final long MIN_MIB = 4;
   /// The least memory for each loaded key without [#FIT_KEYS].
   private static final int BYTES_PER_KEY = 160;
-  static final int STORAGE_THREADS = 4;
+  private static final String DEVICE_CACHE_MIB = "16";
   private static final double MIB = 1 << 20;
 
   static final Key<Double> SETTING = Key.decimal(KEY, "0",
@@ -43,63 +42,63 @@ public final class AutoMemory {
   private AutoMemory() {}
 
   /// A tree's depth follows the data over the memtable, so this keeps the size options at those for half the budget.
-  static Configuration withDeepTree(Configuration settings, Set<String> overrides) {
+  static void deriveDeepTree(PointSettings point) {
+    Configuration settings = point.current();
     if (!DEEP_TREE.in(settings)) {
-      return settings;
+      return;
     }
-    if (!DataSize.BYTES.isOn(settings)
-        || Stream.of(KEY, MemoryBudget.KEY, MemoryBudget.SIZES).anyMatch(overrides::contains)) {
-      return settings.with(Map.of(DEEP_TREE.name(), "false"));
+    if (!DataSize.BYTES.isOn(settings) || TraceSettings.isOn(settings)
+        || Stream.of(KEY, MemoryBudget.KEY, MemoryBudget.SIZES).anyMatch(key -> point.isSet(key, Layer.POINT))) {
+      point.replace(Rule.DEEP_TREE, Map.of(DEEP_TREE.name(), "false"));
+    } else {
+      long sizesMib = Math.max(MIN_MIB, Math.round(nodeBytes(settings) / MIB / DEEP_RATIO / 2));
+      point.replace(Rule.DEEP_TREE, Map.of(MemoryBudget.SIZES, Long.toString(sizesMib)));
     }
-    long sizesMib = Math.max(MIN_MIB, Math.round(nodeBytes(settings) / MIB / DEEP_RATIO / 2));
-    return settings.with(Map.of(MemoryBudget.SIZES, Long.toString(sizesMib)));
   }
 
-  private static boolean applies(Configuration settings) {
-    return ratio(settings) > 0 && !settings.target().isExternal() && settings.text(TraceSettings.KEY).equals("-");
+  static boolean applies(Configuration settings) {
+    return ratio(settings) > 0 && !settings.target().isExternal() && !TraceSettings.isOn(settings);
   }
 
   /// Whether the budget depends on a [KeyMemory].
-  static boolean fitsKeys(Configuration settings, Set<String> explicit) {
-    return choosesBudget(settings, explicit) && FIT_KEYS.in(settings);
+  static boolean fitsKeys(PointSettings point) {
+    return choosesBudget(point) && FIT_KEYS.in(point.current());
   }
 
-  static boolean choosesBudget(Configuration settings, Set<String> explicit) {
-    return applies(settings) && !explicit.contains(MemoryBudget.KEY);
+  static boolean choosesBudget(PointSettings point) {
+    return applies(point.current()) && !point.isSet(MemoryBudget.KEY);
   }
 
-  /// Adds what it chooses. Keys that the experiment or the user set (`explicit`) keep their values. If it [#fitsKeys],
-  /// `keys` must know the point.
-  static Configuration effective(
-      Configuration settings, Set<String> explicit, KeyMemory keys, List<EngineFactory> designs) {
-    if (!applies(settings)) {
-      return settings;
-    }
-    Map<String, String> chosen = new TreeMap<>();
-    long maxMib = maxMib(settings, explicit);
-    long wantedMib = Math.min(wantedMib(settings), maxMib);
-    long givenSizesMib = settings.longOf(MemoryBudget.SIZES);
-    boolean fitsKeys = fitsKeys(settings, explicit);
-    long keysMib = fitsKeys
-        ? keys.leastMib(settings, explicit, givenSizesMib > 0 ? givenSizesMib : wantedMib, designs)
-        : ofEachRecordMib(settings, DEEP_TREE.in(settings) ? DEEP_BYTES_PER_KEY : BYTES_PER_KEY);
-    if (Math.max(keysMib, givenSizesMib) <= maxMib) {
-      chosen.put(MemoryBudget.KEY, Long.toString(Math.max(wantedMib, keysMib)));
-      if (fitsKeys && keysMib > wantedMib && givenSizesMib == 0) {
-        // The depth of a tree, and so its amplification, then follows the data as it does with large values.
-        chosen.put(MemoryBudget.SIZES, Long.toString(wantedMib));
+  /// Derives the budget and the storage. If it [#fitsKeys], `keys` must know the point.
+  static void derive(PointSettings point, KeyMemory keys, List<EngineFactory> designs) {
+    Configuration settings = point.current();
+    if (applies(settings)) {
+      deriveBudget(point, keys, designs);
+      if (point.isOpen(STORAGE) && DirectReads.arePossible(settings)) {
+        point.derive(Rule.AUTO_MEMORY, STORAGE, DirectReads.STORAGE);
       }
     }
-    if (settings.target().isRealCluster() && !Emulation.isOn(settings)) {
-      // A read that waits for the device must not hold up the node's event loop.
-      chosen.put("cluster.storageThreads", Integer.toString(STORAGE_THREADS));
+    if (DeviceSettings.isOn(settings) && !Emulation.isOn(settings)) {
+      point.deriveOpen(Rule.DEVICE_CACHE, Map.of(MemoryBudget.KEY, DEVICE_CACHE_MIB));
     }
-    if (!settings.target().hasVirtualTime() && !explicit.contains(STORAGE)
-        && DirectReads.arePossible(settings)) {
-      chosen.put(STORAGE, DirectReads.STORAGE);
+  }
+
+  private static void deriveBudget(PointSettings point, KeyMemory keys, List<EngineFactory> designs) {
+    Configuration settings = point.current();
+    long maxMib = maxMib(point);
+    long wantedMib = Math.min(wantedMib(settings), maxMib);
+    long givenSizesMib = settings.longOf(MemoryBudget.SIZES);
+    boolean fitsKeys = fitsKeys(point);
+    long keysMib = fitsKeys
+        ? keys.leastMib(point, givenSizesMib > 0 ? givenSizesMib : wantedMib, designs)
+        : ofEachRecordMib(settings, DEEP_TREE.in(settings) ? DEEP_BYTES_PER_KEY : BYTES_PER_KEY);
+    if (Math.max(keysMib, givenSizesMib) <= maxMib) {
+      point.derive(Rule.AUTO_MEMORY, MemoryBudget.KEY, Math.max(wantedMib, keysMib));
+      if (fitsKeys && keysMib > wantedMib && givenSizesMib == 0) {
+        // The depth of a tree, and so its amplification, then follows the data as it does with large values.
+        point.derive(Rule.AUTO_MEMORY, MemoryBudget.SIZES, wantedMib);
+      }
     }
-    chosen.keySet().removeAll(explicit);
-    return settings.with(chosen);
   }
 
   /// The budget that the ratio asks for. That of a deep tree is a whole number of bytes for each record.
@@ -120,8 +119,7 @@ public final class AutoMemory {
   static Optional<String> keyNotice(PlannedPoint point, KeyMemory keys) {
     Configuration settings = point.configuration();
     long budgetMib = settings.longOf(MemoryBudget.KEY);
-    if (!fitsKeys(settings, Assignment.texts(point.assignments()).keySet()) || !keys.knows(settings)
-        || budgetMib <= wantedMib(settings)) {
+    if (!fitsKeys(point.settings()) || !keys.knows(settings) || budgetMib <= wantedMib(settings)) {
       return Optional.empty();
     }
     boolean hasDirectory = keys.hasDirectory(settings);
@@ -143,9 +141,10 @@ public final class AutoMemory {
   }
 
   /// The engines of one JVM may take half of it. Its memory grows with the budget, unless it is set.
-  private static long maxMib(Configuration settings, Set<String> explicit) {
+  private static long maxMib(PointSettings point) {
+    Configuration settings = point.current();
     long engines = settings.target().controlsNodes() ? settings.longOf("cluster.nodes") : 1;
-    long jvmMib = Stream.of(JvmMemory.HEAP, JvmMemory.DIRECT).filter(explicit::contains).mapToLong(settings::longOf)
+    long jvmMib = Stream.of(JvmMemory.HEAP, JvmMemory.DIRECT).filter(point::isSet).mapToLong(settings::longOf)
         .min().orElse(Long.MAX_VALUE);
     return Math.clamp(jvmMib / 2 / engines, MIN_MIB, MemoryBudget.MAX_MIB);
   }

@@ -39,7 +39,7 @@ public final class ClientThreadSettings {
 
   /// What the set-up lacks for client threads, if anything.
   static Optional<String> unmetNeed(Configuration settings) {
-    if (!settings.text(TraceSettings.KEY).equals("-")) {
+    if (TraceSettings.isOn(settings)) {
       return Optional.of(
           "a generated workload on a bare engine; replay a trace with " + READ_THREADS + ", or on a cluster");
     }

@@ -4,10 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.rumbench.harness.plan.Assignment.Layer;
 
-/// Shrinks replicas and quorums to fit the nodes or the replicas of the command line.
+/// Fits replicas and quorums to the cluster that was asked for.
 final class ClusterSize {
   static final String NODES = "cluster.nodes";
   static final String REPLICAS = "cluster.replicas";
@@ -16,12 +15,23 @@ final class ClusterSize {
 
   private ClusterSize() {}
 
-  /// `given` are the keys of the command line, and `kept` also those of the point, whose values stand.
-  static Configuration effective(Configuration settings, Set<String> given, Set<String> kept) {
+  /// Derives N, R and W from the nodes, the topology and the consistency level.
+  static void derive(PointSettings point) {
+    Configuration placed = TopologySettings.withReplicas(fitted(point), point.isSet(REPLICAS));
+    point.replace(Rule.REPLICATION, Levels.withQuorums(placed, point));
+    if (placed.target().hasVirtualTime()) {
+      point.force(Rule.SIMULATION, Map.of("storage", "memory"), Rule.SIMULATION.reason);
+    }
+  }
+
+  /// Shrinks what neither the point nor the command line sets.
+  private static Configuration fitted(PointSettings point) {
+    Configuration settings = point.current();
     Configuration fitted = settings;
+    boolean isResized = point.isSet(NODES, Layer.COMMAND_LINE) || point.isSet(REPLICAS, Layer.COMMAND_LINE);
     for (String key : List.of(REPLICAS, READ, WRITE)) {
       String bound = key.equals(REPLICAS) ? NODES : REPLICAS;
-      boolean mayShrink = !kept.contains(key) && given.stream().anyMatch(each -> bounds(each, key));
+      boolean mayShrink = isResized && !point.isSet(key, Layer.POINT);
       if (mayShrink && fitted.longOf(key) > fitted.longOf(bound) && !TopologySettings.hasDataCentres(settings)) {
         fitted = fitted.with(Map.of(key, fitted.text(bound)));
       }

@@ -3,8 +3,8 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment.Layer;
 
 /// Offered rates that are equal for all designs and repeats of a sweep point: fractions of one base rate.
 ///
@@ -47,14 +47,11 @@ public final class CommonRate {
     return rate > 0 ? rate : RateSource.atShare(settings.doubleOf(phase.name() + SHARE), base);
   }
 
-  /// The settings that turn common rates off where `given` asks for a fraction of each design's throughput.
-  static Map<String, String> overriddenBy(Map<String, String> given, List<PhasePlan> phases) {
-    Map<String, String> off = new TreeMap<>();
+  /// Turns common rates off where a point or the command line asks for a fraction of each design's throughput.
+  static void derive(PointSettings point, List<PhasePlan> phases) {
     phases.stream().map(PhasePlan::name)
-        .filter(name -> given.containsKey(name + ".rateShare") || given.containsKey(name + ".rateOf"))
-        .filter(name -> !given.containsKey(name + SHARE))
-        .forEach(name -> off.put(name + SHARE, "0"));
-    return off;
+        .filter(name -> point.isSet(name + ".rateShare", Layer.POINT) || point.isSet(name + ".rateOf", Layer.POINT))
+        .forEach(name -> point.deriveBelow(Layer.POINT, Rule.OWN_RATE, Map.of(name + SHARE, "0")));
   }
 
   /// Rejects a common rate that has nothing to be derived from.

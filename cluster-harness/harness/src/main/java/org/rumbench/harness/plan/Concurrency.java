@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 
@@ -25,16 +26,45 @@ public final class Concurrency {
   /// The property of YCSB's client that stands for [#THREADS].
   public static final String THREAD_COUNT = "threadcount";
 
+  /// Those of a node whose engine calls must not hold up its event loop.
+  static final int STORAGE_THREADS = 4;
+
   private static final String IN_FLIGHT = ".inFlight";
-  private static final int EARLIER_READ_LANES = AutoMemory.STORAGE_THREADS - 1;
+  private static final int EARLIER_READ_LANES = STORAGE_THREADS - 1;
+  /// The queue depth of gets on a modelled disk.
+  private static final int DEVICE_READ_THREADS = 16;
 
   private Concurrency() {}
 
-  /// Decides which of the settings that give a concurrency applies, and derives the threads of a bare engine. The one
-  /// of the highest layer wins, and any of them wins over the workload's `threadcount`.
-  static Configuration withThreads(Configuration settings, List<Assignment> assignments, List<PhasePlan> phases) {
+  /// Derives every number of threads and of operations in flight, for the final phases and the designs of the run.
+  static void derive(PointSettings point, List<PhasePlan> phases, List<EngineFactory> designs) {
+    deriveThreads(point, phases);
+    Configuration settings = point.current();
+    for (PhasePlan phase : phases) {
+      String key = phase.name() + IN_FLIGHT;
+      if (phase.isClosed(settings) && TraceSettings.isOn(settings)) {
+        point.deriveOpen(Rule.QUEUE_DEPTH, Map.of(key, Long.toString(PhasePlan.max().inFlight())));
+      } else if (THREADS.isOn(settings) && settings.target().isBare() && point.isOpen(key)) {
+        // The threads share the bound of an open loop, as they share its rate.
+        point.derive(Rule.THREADS, key, Math.ceilDiv(inFlight(settings, phase), THREADS.in(settings)));
+      }
+    }
+    if (!settings.target().isBare()) {
+      long threads = storageThreads(point.current(), phases, designs);
+      point.derive(Rule.QUEUE_DEPTH, StoreKeys.STORAGE_THREADS.name(), threads);
+      deriveSeparateNodes(point);
+    } else if (Emulation.isOn(settings) && !ClientThreadSettings.areOn(settings) && !THREADS.isOn(settings)) {
+      point.derive(Rule.QUEUE_DEPTH, ClientThreadSettings.READ_THREADS.name(), DEVICE_READ_THREADS);
+    }
+  }
+
+  /// Decides which of the settings that give a concurrency applies. The one of the highest layer wins, and any of them
+  /// wins over the workload's `threadcount`.
+  private static void deriveThreads(PointSettings point, List<PhasePlan> phases) {
+    List<Assignment> assignments = point.assignments();
+    Configuration settings = point.current();
     Optional<Assignment> own = highest(assignments.stream().filter(each -> each.key().equals(KEY)).toList());
-    List<Assignment> rivals = assignments.stream().filter(each -> isRival(each.key(), settings, phases)).toList();
+    List<Assignment> rivals = assignments.stream().filter(each -> isRival(each.key(), point.stated(), phases)).toList();
     Optional<Layer> rivalLayer = highest(rivals).map(Assignment::layer);
     long threads;
     if (own.isEmpty()) {
@@ -43,23 +73,46 @@ public final class Concurrency {
       boolean isOverridden = rivalLayer.filter(layer -> layer.compareTo(own.get().layer()) > 0).isPresent();
       threads = isOverridden ? 0 : THREADS.in(settings);
     }
-    Map<String, String> derived = new TreeMap<>(Map.of(THREADS.name(), Long.toString(threads)));
-    if (threads == 0) {
-      return settings.with(derived);
-    }
-    if (settings.target().isBare()) {
+    Map<String, String> derived = new TreeMap<>(Map.of(KEY, Long.toString(threads)));
+    boolean isBare = settings.target().isBare();
+    if (threads > 0 && isBare) {
       UserException.require(threads <= ClientThreadSettings.MAX_COUNT, "a bare engine takes at most "
           + ClientThreadSettings.MAX_COUNT + " threads, not " + threads + "; give fewer with --threads");
       derived.put(ClientThreadSettings.COUNT.name(), Long.toString(threads));
       derived.put(ClientThreadSettings.READ_THREADS.name(), "0");
     }
-    Configuration effective = withClosedLoops(settings.with(derived), phases);
-    for (Assignment rival : rivals) {
-      UserException.require(
-          rival.layer() != own.orElseThrow().layer() || Setting.isEqual(rival.text(), effective.text(rival.key())),
+    phases.stream().filter(phase -> threads > 0 && phase.isClosed(settings))
+        .forEach(phase -> derived.put(phase.name() + IN_FLIGHT, isBare ? "1" : Long.toString(threads)));
+    point.replace(Rule.THREADS, derived);
+    for (Assignment rival : threads > 0 ? rivals : List.<Assignment>of()) {
+      boolean agrees = Setting.isEqual(rival.text(), point.current().text(rival.key()));
+      UserException.require(agrees || rival.layer() != own.orElseThrow().layer(),
           rival.origin() + ": " + rival.key() + " contradicts " + THREADS + "=" + threads + "; leave one out");
     }
-    return effective;
+  }
+
+  /// A read that waits for the device or an external engine must not hold up the event loop, which would also run one
+  /// get at a time.
+  private static long storageThreads(Configuration settings, List<PhasePlan> phases, List<EngineFactory> designs) {
+    boolean mayWait =
+        AutoMemory.applies(settings) || THREADS.isOn(settings) || designs.stream().anyMatch(EngineFactory::isOutside);
+    long least = DeviceSettings.isOn(settings) ? 1 + DEVICE_READ_THREADS
+        : mayWait && settings.target().isRealCluster() ? STORAGE_THREADS
+        : 0;
+    long lanes = Math.min(MAX_READ_LANES.in(settings), requestsPerNode(settings, mostInFlight(settings, phases)));
+    return least > 0 && followsLoad(settings) ? Math.max(least, 1 + lanes) : least;
+  }
+
+  /// A fault on one node must not delay the others.
+  private static void deriveSeparateNodes(PointSettings point) {
+    Configuration settings = point.current();
+    boolean areProcesses = settings.target().hasNodeProcesses();
+    if (settings.target().isRealCluster()
+        && (areProcesses || PlannedFaults.needsInjection(settings) || PlannedChanges.mayChange(settings))) {
+      point.force(Rule.SEPARATE_NODES, Map.of("cluster.eventLoops", "0", "cluster.ownBackgroundThreads", "true"),
+          (areProcesses ? "as a process" : "with membership changes or with faults")
+              + " each node needs separate threads");
+    }
   }
 
   private static Optional<Assignment> highest(List<Assignment> assignments) {
@@ -108,7 +161,7 @@ public final class Concurrency {
   private static long threadCount(Configuration settings) {
     String key = Settings.YCSB_PREFIX + THREAD_COUNT;
     String text = settings.texts().get(key);
-    if (text == null || !settings.text(TraceSettings.KEY).equals("-")) {
+    if (text == null || TraceSettings.isOn(settings)) {
       return 0;
     }
     String count = text.strip();
@@ -116,35 +169,6 @@ public final class Concurrency {
         "workload " + settings.text(WorkloadSettings.SPEC) + ": " + THREAD_COUNT + " is '" + count
             + "', but must be a whole number up to " + MAX_THREADS + "; change it, or give --threads");
     return Long.parseLong(count);
-  }
-
-  private static Configuration withClosedLoops(Configuration settings, List<PhasePlan> phases) {
-    String inFlight = settings.target().isBare() ? "1" : THREADS.in(settings).toString();
-    Map<String, String> derived = new TreeMap<>();
-    phases.stream().filter(phase -> phase.isClosed(settings))
-        .forEach(phase -> derived.put(phase.name() + IN_FLIGHT, inFlight));
-    return settings.with(derived);
-  }
-
-  /// Derives what depends on the final arrivals of the phases. Keys that were set (`explicit`) keep their values.
-  static Configuration effective(Configuration given, Set<String> explicit, List<PhasePlan> phases) {
-    Configuration settings = THREADS.isOn(given) ? withClosedLoops(given, phases) : given;
-    Map<String, String> derived = new TreeMap<>();
-    if (THREADS.isOn(settings) && settings.target().isBare()) {
-      // The threads share the bound of an open loop, as they share its rate.
-      phases.stream().filter(phase -> !phase.isClosed(settings)).forEach(phase -> derived.put(
-          phase.name() + IN_FLIGHT, Long.toString(Math.ceilDiv(inFlight(settings, phase), THREADS.in(settings)))));
-    }
-    long storageThreads = StoreKeys.STORAGE_THREADS.in(settings);
-    if (storageThreads == 0 && THREADS.isOn(settings) && settings.target().isRealCluster()) {
-      storageThreads = AutoMemory.STORAGE_THREADS; // The event loop would run one get at a time.
-    }
-    if (followsLoad(settings) && storageThreads > 0) {
-      long lanes = Math.min(MAX_READ_LANES.in(settings), requestsPerNode(settings, mostInFlight(settings, phases)));
-      derived.put(StoreKeys.STORAGE_THREADS.name(), Long.toString(Math.max(storageThreads, 1 + lanes)));
-    }
-    derived.keySet().removeAll(explicit);
-    return settings.with(derived);
   }
 
   /// A modelled disk has the queue depth of its preset, unless the user asks for more threads.

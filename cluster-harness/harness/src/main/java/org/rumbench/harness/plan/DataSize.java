@@ -4,15 +4,18 @@ import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Chooses the number of records from a size, or from the sizes of the designs' trees.
@@ -43,21 +46,55 @@ public final class DataSize {
 
   private DataSize() {}
 
-  /// The settings with the records of [#BYTES]. Refuses less than one.
-  static Configuration withGivenBytes(Configuration settings) {
+  /// Derives the records of [#BYTES]. Refuses less than one.
+  static void deriveFromBytes(PointSettings point) {
+    Configuration settings = point.current();
+    if (!BYTES.isOn(settings) || hasRecordsAboveBytes(point) || TraceSettings.isOn(settings)) {
+      return;
+    }
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     long recordBytes = spec.loadedBytes() / spec.insertCount();
     BYTES.require(BYTES.in(settings) >= recordBytes, settings,
         String.format(Locale.ROOT, "one record has %,d bytes; give more, with a unit, such as 20MB", recordBytes));
-    return withBytes(settings, (double) BYTES.in(settings));
+    deriveRecords(point, Rule.DATA_BYTES, (double) BYTES.in(settings));
   }
 
-  /// The settings with so many live bytes on each node.
-  public static Configuration withBytes(Configuration settings, double nodeBytes) {
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+  /// Whether the number of records is set in the layer of [#BYTES], or in a higher one.
+  static boolean hasRecordsAboveBytes(PointSettings point) {
+    return Stream.of(Layer.values())
+        .allMatch(layer -> !point.isSet(BYTES.name(), layer) || point.isSet(WorkloadSettings.RECORDS, layer));
+  }
+
+  /// Derives the records of [#FILL_TREE]: those of `commonBytes`, or if that is 0, those that fill the tree of each
+  /// design that has one. Refuses sizes without a limit.
+  static void deriveFromTrees(PointSettings point, double commonBytes, List<EngineFactory> designs) {
+    if (!FILL_TREE.in(point.current()) || !point.isOpen(WorkloadSettings.RECORDS)) {
+      return;
+    }
+    double nodeBytes = commonBytes > 0 ? commonBytes : treeBytes(point.current(), designs);
+    UserException.require(commonBytes > 0 || nodeBytes < UNLIMITED_TREE_BYTES,
+        FILL_TREE + " cannot fill a write buffer, base level or cache this large; give the size, such as --data 2GB");
+    if (nodeBytes > 0) {
+      deriveRecords(point, Rule.FULL_TREE, nodeBytes);
+    }
+  }
+
+  /// Derives the records of [MemoryBudget#RATIO].
+  static void deriveFromBudget(PointSettings point) {
+    Configuration settings = point.current();
+    if (MemoryBudget.RATIO.isOn(settings) && point.isOpen(WorkloadSettings.RECORDS)) {
+      MemoryBudget.RATIO.needs(MemoryBudget.bytes(settings) > 0,
+          "a budget; set " + MemoryBudget.KEY + " above 0, or set " + WorkloadSettings.RECORDS);
+      deriveRecords(point, Rule.DATA_RATIO, MemoryBudget.RATIO.in(settings) * MemoryBudget.bytes(settings));
+    }
+  }
+
+  private static void deriveRecords(PointSettings point, Rule rule, double nodeBytes) {
+    WorkloadSpec spec = ExperimentPlan.workload(point.current());
     double recordBytes = spec.loadedBytes() / (double) spec.insertCount();
-    long records = (long) Math.ceil(nodeBytes * MemoryBudget.nodesPerCopy(settings) / recordBytes);
-    return withRecords(settings, records);
+    long records = (long) Math.ceil(nodeBytes * MemoryBudget.nodesPerCopy(point.current()) / recordBytes);
+    point.dropFromWorkloadFile(WorkloadSettings.PARTIAL_LOAD);
+    point.replace(rule, Map.of(WorkloadSettings.RECORDS, Long.toString(records)));
   }
 
   /// The settings with so many records, all of them loaded.
@@ -68,15 +105,8 @@ public final class DataSize {
     return new Configuration(texts);
   }
 
-  /// The live bytes of a node that fill the tree of each design; 0 if none has a tree. Refuses sizes without a limit.
+  /// The live bytes of a node that fill the tree of each design; 0 if none has a tree.
   static double treeBytes(Configuration settings, List<EngineFactory> designs) {
-    double treeBytes = uncheckedTreeBytes(settings, designs);
-    UserException.require(treeBytes < UNLIMITED_TREE_BYTES,
-        FILL_TREE + " cannot fill a write buffer, base level or cache this large; give the size, such as --data 2GB");
-    return treeBytes;
-  }
-
-  static double uncheckedTreeBytes(Configuration settings, List<EngineFactory> designs) {
     return designs.stream().map(design -> StoreSettings.effectiveOptions(design, settings))
         .flatMapToDouble(options -> DoubleStream.of(WRITE_BUFFERS * flushBytes(options), CACHES * cacheBytes(options),
             BASE_LEVELS * bytesOf(new EngineOptions(options.texts()), "baseLevelBytes")))

@@ -147,17 +147,18 @@ public final class DeviceSettings {
     return Objects.requireNonNull(PRESETS.get(name(settings)));
   }
 
-  /// Adds what the preset implies for keys that are not `explicit`, so that the run records it.
-  static Configuration effective(Configuration given, Set<String> explicit) {
+  /// Derives what the preset implies, so that the run records it.
+  static void derive(PointSettings point) {
+    Configuration given = point.current();
     if (!isOn(given)) {
-      return given;
+      return;
     }
     given.target().require(kind -> kind.isBare() || kind.controlsNodes(), KEY + "=" + given.text(KEY));
-    if (!Emulation.isOn(given) && explicit.contains(MemoryBudget.KEY) && given.longOf(MemoryBudget.KEY) == 0) {
+    if (!Emulation.isOn(given) && point.isSet(MemoryBudget.KEY) && given.longOf(MemoryBudget.KEY) == 0) {
       throw new UserException(MemoryBudget.KEY + " is 0, but a device's page cache needs a budget; set it above 0");
     }
     Map<String, String> implied = new TreeMap<>();
-    if (!explicit.contains(BURST.name()) && (!isCloud(given) || explicit.containsAll(CALIBRATED))) {
+    if (!point.isSet(BURST.name()) && (!isCloud(given) || CALIBRATED.stream().allMatch(point::isSet))) {
       implied.put(BURST.name(), "0");
     }
     DeviceModel preset = preset(given.with(implied));
@@ -165,14 +166,15 @@ public final class DeviceSettings {
         "device.writeBytesPerSecond", preset.writeBytesPerSecond(), "device.writeIops", preset.writeIops(),
         "device.latencyMicros", micros(preset.latencyNanos()), "device.syncMicros", micros(preset.syncNanos()),
         "device.writeLatencyMicros",
-        explicit.contains("device.latencyMicros")
+        point.isSet("device.latencyMicros")
             ? given.text("device.latencyMicros")
             : micros(preset.writeLatencyNanos()))
         .forEach((key, value) -> implied.put(key, value.toString()));
-    implied.putAll(Emulation.isOn(given)
-        ? Emulation.implied(given, explicit)
-        : Map.of(MemoryBudget.KEY, "16", "cluster.storageThreads", "17", "link.slowShare", "0"));
-    implied.keySet().removeAll(explicit);
-    return given.with(implied);
+    point.derive(Rule.DEVICE, implied);
+    if (Emulation.isOn(given)) {
+      Emulation.derive(point);
+    } else {
+      point.derive(Rule.DEVICE, "link.slowShare", 0);
+    }
   }
 }

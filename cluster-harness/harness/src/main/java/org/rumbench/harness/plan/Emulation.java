@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -14,6 +13,7 @@ import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.storage.sim.DeviceModel;
 
 /// Plans a modelled device on the real clock, where a preloaded library emulates it.
@@ -28,8 +28,6 @@ public final class Emulation {
   private static final long MIN_LATENCY_MICROS = 200;
   private static final long MAX_IOPS = 20_000;
   private static final long MAX_BYTES_PER_SECOND = 1_100_000_000;
-  /// The queue depth of gets, as in a simulation.
-  private static final int READ_THREADS = 16;
   /// The share of the bandwidth that `tail-latency` gives to background work.
   private static final double RATE_LIMIT_SHARE = 0.4;
   /// What the library cannot vary.
@@ -54,24 +52,22 @@ public final class Emulation {
         .findFirst();
   }
 
-  static Assignment onRealClock(Assignment value) {
-    return value.key().equals(Settings.TARGET) ? value.with(value.key(), "embedded") : value;
-  }
-
-  /// The settings that it implies. Refuses `explicit` values that it cannot follow.
-  static Map<String, String> implied(Configuration settings, Set<String> explicit) {
-    FIXED.forEach((key, text) -> UserException.require(!explicit.contains(key) || settings.text(key).equals(text),
-        key + " is " + settings.text(key) + ", but an emulated disk needs " + key + "=" + text));
-    Map<String, String> implied = new TreeMap<>(FIXED);
-    if (!settings.target().isBare()) {
-      implied.put("cluster.storageThreads", Integer.toString(READ_THREADS + 1));
-    } else if (!ClientThreadSettings.areOn(settings) && !Concurrency.THREADS.isOn(settings)) {
-      implied.put("readThreads", Integer.toString(READ_THREADS));
-    }
-    return implied;
+  /// Derives what the library cannot vary. Refuses another value, unless it is the storage of an
+  /// experiment that a point or the command line gives a device.
+  static void derive(PointSettings point) {
+    Configuration settings = point.current();
+    FIXED.forEach((key, text) -> {
+      Layer kept = key.equals("storage") && point.isSet(DeviceSettings.KEY, Layer.POINT) ? Layer.POINT : Layer.SETTINGS;
+      UserException.require(!point.isSet(key, kept) || settings.text(key).equals(text),
+          key + " is " + settings.text(key) + ", but an emulated disk needs " + key + "=" + text);
+    });
+    point.replace(Rule.DEVICE, FIXED);
   }
 
   static void check(Configuration settings) {
+    if (!isOn(settings)) {
+      return;
+    }
     DeviceModel device = DeviceSettings.model(settings);
     String name = DeviceSettings.KEY + "=" + DeviceSettings.name(settings);
     String remedy = "use the defaults of --device cloud, or target=simulated with built-in designs";

@@ -3,6 +3,8 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
@@ -20,13 +22,15 @@ import org.rumbench.workload.system.WorkloadFiles;
 /// @param cells      cells in running order: repeat by repeat, within one all sweep points, the designs rotated by one
 ///                   from point to point and from repeat to repeat, so that none is always first
 /// @param notices    the keys that were set but have no effect, with the reasons
+/// @param reasons    by point and key, why a derived value is what it is
 public record ExperimentPlan(
     ExperimentFile experiment,
     Configuration base,
     List<String> designs,
     List<PhasePlan> phases,
     List<PlannedCell> cells,
-    List<String> notices) {
+    List<String> notices,
+    Map<SortedMap<String, String>, SortedMap<String, String>> reasons) {
 
   /// Records that the properties of the workload file are among the settings, and how it was read.
   public static final String READ = "workload.read";
@@ -41,12 +45,12 @@ public record ExperimentPlan(
       ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories,
       Function<String, WorkloadFiles.Content> reader) {
     try {
-      ExperimentPlan plan = new Planner(experiment, given, factories, reader).plan();
+      ExperimentPlan plan = new Planner(experiment, given, factories, reader, Optional.empty()).plan();
       ExperimentFile rebased = OwnBaseline.of(plan, factories).orElse(experiment);
-      Map<String, String> narrowed = UndecidedTimings.arguments(plan, OwnBaseline.arguments(plan, given, factories));
-      return rebased.equals(experiment) && narrowed.equals(given)
+      Optional<String> own = OwnBaseline.onlyDesign(plan, factories).filter(_ -> !given.containsKey("engines"));
+      return rebased.equals(experiment) && own.isEmpty()
           ? plan
-          : new Planner(rebased, narrowed, factories, reader).plan();
+          : new Planner(rebased, given, factories, reader, own).plan();
     } catch (UserException e) {
       throw e.onOneLine();
     }
@@ -68,14 +72,20 @@ public record ExperimentPlan(
 
   /// The plan without the cells of variants.
   public ExperimentPlan defaults() {
-    return new ExperimentPlan(
-        experiment, base, designs, phases, cells.stream().filter(cell -> !cell.isVariant()).toList(), notices);
+    return withCells(cells.stream().filter(cell -> !cell.isVariant()).toList());
   }
 
   /// The plan without the cells that age prepared stores.
   public ExperimentPlan withoutAgeing() {
-    List<PlannedCell> others = cells.stream().filter(cell -> !cell.script().agesForOthers()).toList();
-    return new ExperimentPlan(experiment, base, designs, phases, others, notices);
+    return withCells(cells.stream().filter(cell -> !cell.script().agesForOthers()).toList());
+  }
+
+  public ExperimentPlan withCells(List<PlannedCell> others) {
+    return new ExperimentPlan(experiment, base, designs, phases, others, notices, reasons);
+  }
+
+  ExperimentPlan with(ExperimentFile file, List<String> allNotices) {
+    return new ExperimentPlan(file, base, designs, phases, cells, allNotices, reasons);
   }
 
   /// The workload that a configuration describes. A workload file is not read again.

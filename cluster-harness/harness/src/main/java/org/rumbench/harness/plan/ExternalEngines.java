@@ -6,8 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
@@ -73,21 +71,25 @@ public final class ExternalEngines {
     return settings.target().isRealCluster() && !settings.target().isExternal() && settings.longOf(STORAGE_THREADS) == 0;
   }
 
-  /// With storage threads where they are needed, and with direct reads and early writeback where the storage has them.
-  public static Configuration effective(Configuration settings, Set<String> explicit, List<EngineFactory> designs) {
-    Map<String, String> derived = new TreeMap<>();
+  /// For a store without a plan: with storage threads where they are needed, and with what [#derive] gives.
+  public static Configuration forStore(Configuration settings, EngineFactory design) {
+    PointSettings store = PointSettings.of(settings, List.of());
+    derive(store, List.of(design));
+    if (design.isOutside() && wouldBlockLoop(settings)) {
+      store.derive(Rule.QUEUE_DEPTH, STORAGE_THREADS, Concurrency.STORAGE_THREADS);
+    }
+    return store.current();
+  }
+
+  /// Derives direct reads and early writeback where the storage has them.
+  static void derive(PointSettings point, List<EngineFactory> designs) {
     for (EngineFactory design : designs.stream().filter(EngineFactory::isOutside).toList()) {
-      if (wouldBlockLoop(settings)) {
-        derived.put(STORAGE_THREADS, Integer.toString(AutoMemory.STORAGE_THREADS));
-      }
       Map.of(DIRECT_READS, "true", WRITEBACK, OWN_WRITEBACK).forEach((option, text) -> {
-        if (settings.text("storage").equals(DirectReads.STORAGE) && hasOption(design, option)) {
-          derived.put(Settings.ENGINE_PREFIX + design.name() + "." + option, text);
+        if (point.current().text("storage").equals(DirectReads.STORAGE) && hasOption(design, option)) {
+          point.derive(Rule.EXTERNAL_IO, Settings.ENGINE_PREFIX + design.name() + "." + option, text);
         }
       });
     }
-    derived.keySet().removeAll(explicit);
-    return settings.with(derived);
   }
 
   /// The changes that make these designs read through the page cache again.

@@ -3,7 +3,6 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
@@ -49,15 +48,14 @@ public final class JvmMemory {
 
   private JvmMemory() {}
 
-  static Configuration withMinHeap(Configuration settings, Set<String> explicit) {
-    return MIN_HEAP.isOn(settings) && !explicit.contains(HEAP)
-        ? settings.with(Map.of(HEAP, MIN_HEAP.in(settings).toString()))
-        : settings;
+  static void derive(PointSettings point, List<PhasePlan> phases, List<EngineFactory> designs) {
+    Configuration settings = point.current();
+    Map<String, String> least = MIN_HEAP.isOn(settings) ? Map.of(HEAP, MIN_HEAP.in(settings).toString()) : Map.of();
+    point.derive(Rule.JVM_MEMORY, needed(settings.with(least), phases, designs));
   }
 
-  /// Raises the two settings as far as needed, except those that the experiment or the user set (`explicit`).
-  static Configuration effective(
-      Configuration settings, List<PhasePlan> phases, Set<String> explicit, List<EngineFactory> designs) {
+  /// The two settings, raised as far as needed.
+  static Map<String, String> needed(Configuration settings, List<PhasePlan> phases, List<EngineFactory> designs) {
     double records = records(settings, phases);
     double fileBytes = MAX_SPACE * storedBytes(settings, records);
     double budgetBytes = (double) MemoryBudget.bytes(settings) * engines(settings);
@@ -73,11 +71,9 @@ public final class JvmMemory {
     Map<String, String> chosen = new TreeMap<>();
     Map.of(HEAP, heapBytes, DIRECT, directBytes).forEach((key, bytes) -> {
       long mib = BASE_MIB * (1 + (long) Math.ceil(bytes / MIB / BASE_MIB));
-      if (!explicit.contains(key) && mib > settings.longOf(key)) {
-        chosen.put(key, Long.toString(mib));
-      }
+      chosen.put(key, Long.toString(Math.max(mib, settings.longOf(key))));
     });
-    return settings.with(chosen);
+    return chosen;
   }
 
   /// What client threads add to the heap in their most demanding phase.

@@ -23,6 +23,9 @@ import org.rumbench.workload.RequestDistribution;
 /// A value is ineffective if another one replaces it, or if no cell reads it ([KeyScope]). That is a notice, unless
 /// cells would be labelled with one value and run with another: then the plan is refused.
 final class KeyEffects {
+  /// The plan says in other words what these replace.
+  private static final Set<Rule> ANNOUNCED = Set.of(Rule.OWN_DESIGN, Rule.REAL_CLOCK, Rule.UNTIMED);
+
   private KeyEffects() {}
 
   /// Refuses a `--set` that would make the points of an experiment equal.
@@ -155,7 +158,7 @@ final class KeyEffects {
     String setting = settingOf(value);
     String actual = point.configuration().text(key.equals(WorkloadSettings.RECORD_COUNT) ? setting : key);
     boolean isShadowed = key.equals(DataSize.BYTES.name())
-        ? DataSize.BYTES.isOn(point.configuration()) && Precedence.hasRecordsAboveBytes(point.assignments())
+        ? DataSize.BYTES.isOn(point.configuration()) && DataSize.hasRecordsAboveBytes(point.settings())
         : key.equals(WorkloadSettings.REQUEST_DISTRIBUTION) && !point.configuration().text(setting).equals("file");
     isShadowed |= isExponent(value) && point.workload().requests().distribution() != RequestDistribution.ZIPFIAN_EXACT;
     // The workload has its own notice for the properties that it ignores.
@@ -193,6 +196,9 @@ final class KeyEffects {
   private static boolean isOverriddenOnPurpose(Assignment value, PlannedPoint point) {
     String setting = settingOf(value);
     boolean isOfWorkloadFile = value.key().startsWith(Settings.YCSB_PREFIX) || setting.equals(WorkloadSettings.RECORDS);
+    if (point.settings().ruleOf(setting).filter(ANNOUNCED::contains).isPresent()) {
+      return true;
+    }
     return value.layer().compareTo(Layer.POINT) < 0
         && point.assignments().stream().filter(each -> each.layer() == Layer.COMMAND_LINE).anyMatch(given ->
             sets(given, setting) || (isProportion(given) && isProportion(value))

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
@@ -108,23 +107,23 @@ final class KeyMemory {
   }
 
   /// For a point that was added, with the size options of a budget of `sizesMib`. Write buffers take half of that.
-  long leastMib(Configuration settings, Set<String> explicit, long sizesMib, List<EngineFactory> designs) {
+  long leastMib(PointSettings point, long sizesMib, List<EngineFactory> designs) {
+    Configuration settings = point.current();
     double bytes = keysPerNode(settings) * FILTER_BYTES + sizesMib * MIB / 2;
     for (EngineFactory design : designs) {
       if (holdsAllKeys(design) && hasDirectory(settings)) {
         double share = design.name().equals(MEMORY) ? MEMORY_TABLE_SHARE : 1;
-        bytes = Math.max(bytes, directoryBytes(settings, segmentBytes(settings, explicit, design, sizesMib)) / share);
+        bytes = Math.max(bytes, directoryBytes(settings, segmentBytes(point, design, sizesMib)) / share);
       }
     }
     return (long) Math.ceil(bytes / MIB);
   }
 
-  private static double segmentBytes(
-      Configuration settings, Set<String> explicit, EngineFactory design, long sizesMib) {
+  private static double segmentBytes(PointSettings point, EngineFactory design, long sizesMib) {
     SortedMap<String, String> options = new TreeMap<>(design.optionsForBudget(sizesMib << 20));
     String key = Settings.ENGINE_PREFIX + design.name() + "." + SEGMENT;
-    if (explicit.contains(key)) {
-      options.put(SEGMENT, settings.text(key));
+    if (point.isSet(key)) {
+      options.put(SEGMENT, point.current().text(key));
     }
     return DataSize.bytesOf(new EngineOptions(options), SEGMENT);
   }

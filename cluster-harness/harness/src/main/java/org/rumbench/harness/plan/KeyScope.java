@@ -108,9 +108,8 @@ final class KeyScope {
           && point.script().steps(CellScript.Kind.PRECONDITIONING).isEmpty(),
           "it needs an amplification phase without forced flushes, "
               + "and a workload that mostly overwrites, without TTLs");
-      case "memory.dataRatio" -> when(!Key.isOff(value.text())
-          && WorkloadSettings.withSynonyms(Assignment.texts(point.assignments())).containsKey(WorkloadSettings.RECORDS),
-          "workload.records is set");
+      case "memory.dataRatio" ->
+          when(!Key.isOff(value.text()) && point.settings().isSet(WorkloadSettings.RECORDS), "workload.records is set");
       case CommonRate.BASE -> when(!Key.isOff(value.text()) && point.phases().stream().noneMatch(
           phase -> CommonRate.applies(settings, phase) && settings.doubleOf(phase.name() + ".rate") == 0),
           "no phase takes its rate from commonShare");

@@ -1,13 +1,14 @@
 package org.rumbench.harness.plan;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.ring.Replication;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment.Layer;
 
 /// The setting `cluster.level`: R and W of all requests by name.
 public final class Levels {
@@ -68,19 +69,17 @@ public final class Levels {
   /// The settings with the R and W that the level stands for, where all that was `written` is in one place. Refuses a
   /// level where it cannot hold, and beside numbers that say something else.
   public static Configuration effective(Configuration settings, Set<String> written) {
-    return effective(settings, written, Set.of(), Set.of());
+    return withQuorums(settings, PointSettings.of(settings, written));
   }
 
   /// The settings with the R and W that the level stands for. Refuses a level where it cannot hold, and beside numbers that
   /// say something else, whoever wrote them: one of the two would count for nothing, and results would carry its name.
   ///
   /// Only what `--set` says takes the place of the other kind, and only if that is in the file for all cells: not if the
-  /// experiment has it `varied`. `written` are the keys in the file, `given` those of `--set` and of the present point of
-  /// a sweep.
-  static Configuration effective(Configuration merged, Set<String> written, Set<String> given, Set<String> varied) {
-    Set<String> set = new HashSet<>(given);
-    set.removeAll(varied);
-    boolean isReplaced = (set.contains(READ) || set.contains(WRITE)) && !given.contains(KEY) && !varied.contains(KEY);
+  /// experiment varies it.
+  static Configuration withQuorums(Configuration merged, PointSettings point) {
+    Predicate<String> isGiven = key -> point.isSet(key, Layer.COMMAND_LINE) && !point.isVaried(key);
+    boolean isReplaced = (isGiven.test(READ) || isGiven.test(WRITE)) && !point.isSet(KEY, Layer.POINT);
     Configuration settings = isReplaced ? merged.with(Map.of(KEY, NUMBERS)) : merged;
     String level = settings.text(KEY);
     if (settings.target().isBare()) {
@@ -111,7 +110,7 @@ public final class Levels {
     };
     Map<String, String> meant = Map.of(READ, count(reads, settings), WRITE, count(writes, settings));
     for (String key : List.of(READ, WRITE)) {
-      boolean isSaid = given.contains(key) || (written.contains(key) && (!set.contains(KEY) || varied.contains(key)));
+      boolean isSaid = point.isSet(key, isGiven.test(KEY) ? Layer.POINT : Layer.SETTINGS);
       if (isSaid && !settings.text(key).equals(meant.get(key))) {
         throw new UserException(key + " is " + settings.text(key) + ", but " + KEY + "=" + level + " makes it " + meant.get(key)
             + "; remove one. With --set, either overrides the other unless the experiment varies it");

@@ -2,11 +2,10 @@ package org.rumbench.harness.plan;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.budget.BudgetOptions;
-import org.rumbench.harness.UserException;
 
 /// The memory budget of a node, and the settings that follow from it.
 public final class MemoryBudget {
@@ -16,8 +15,8 @@ public final class MemoryBudget {
   static final String SIZES = "memory.sizesMiB";
   static final long MAX_MIB = 64 << 20;
 
-  private static final String RATIO = "memory.dataRatio";
-  private static final String RECORDS = "workload.records";
+  static final Key<Double> RATIO = Key.decimal("memory.dataRatio", "0", "live data of each node as a multiple of " + KEY
+      + "; decides " + WorkloadSettings.RECORDS + " unless that is set; 0: off");
 
   static final List<Key<?>> SETTINGS = List.of(
       Key.count(KEY, 0,
@@ -26,8 +25,7 @@ public final class MemoryBudget {
       Key.count(SIZES, 0,
           "keep the engine's size options at those for this budget, so that a larger one only adds read cache; 0: they "
               + "follow " + KEY).atMost(1 << 20).onlyIf(settings -> bytes(settings) > 0, "there is no memory budget"),
-      Key.decimal(RATIO, "0",
-          "live data of each node as a multiple of " + KEY + "; decides " + RECORDS + " unless that is set; 0: off"));
+      RATIO);
 
   private MemoryBudget() {}
 
@@ -36,15 +34,11 @@ public final class MemoryBudget {
     return settings.longOf(KEY) << 20;
   }
 
-  /// Adds the engine options and the record count that follow from the budget, so that the run records them. Keys
-  /// that the experiment or the user set (`explicit`) keep their values.
-  static Configuration effective(Configuration settings, Set<String> explicit, List<EngineFactory> designs) {
-    boolean derivesRecords = settings.doubleOf(RATIO) > 0 && !explicit.contains(RECORDS);
+  /// Derives the engine options that follow from the budget, so that the run records them.
+  static void deriveOptions(PointSettings point, List<EngineFactory> designs) {
+    Configuration settings = point.current();
     if (settings.longOf(KEY) == 0) {
-      if (derivesRecords) {
-        throw new UserException(RATIO + " needs a budget; set " + KEY + " above 0, or set " + RECORDS);
-      }
-      return settings;
+      return;
     }
     settings.target().require(kind -> !kind.isExternal(), KEY);
     long sizesBytes = settings.longOf(SIZES) > 0 ? settings.longOf(SIZES) << 20 : bytes(settings);
@@ -53,13 +47,12 @@ public final class MemoryBudget {
       String prefix = Settings.ENGINE_PREFIX + design.name() + ".";
       BudgetOptions.withSizes(design, bytes(settings), sizesBytes)
           .forEach((name, text) -> derived.put(prefix + name, text));
-      if (explicit.contains(prefix + "blockCacheBytes")) {
+      if (point.isSet(prefix + "blockCacheBytes")) {
         derived.remove(prefix + "sharedCache"); // A given size is meant for blocks alone.
       }
     }
-    derived.keySet().removeAll(explicit);
-    Configuration scaled = settings.with(derived);
-    return derivesRecords ? DataSize.withBytes(scaled, settings.doubleOf(RATIO) * bytes(settings)) : scaled;
+    derived.keySet().removeIf(key -> point.ruleOf(key).equals(Optional.of(Rule.SPACE_STEP)));
+    point.derive(Rule.BUDGET_OPTIONS, derived);
   }
 
   /// Over how many nodes one copy of the data is spread.

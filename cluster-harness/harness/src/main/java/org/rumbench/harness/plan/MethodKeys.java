@@ -2,7 +2,6 @@ package org.rumbench.harness.plan;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.rumbench.result.AgedStore;
@@ -74,24 +73,23 @@ final class MethodKeys {
         .distinct().sorted().toList();
   }
 
-  /// Derives the settings that the experiment and the user did not set (`explicit`).
-  static Configuration effective(Configuration settings, Set<String> explicit, boolean hasExternalTarget) {
+  static void derive(PointSettings point, boolean hasExternalTarget) {
+    Configuration settings = point.current();
     Map<String, String> derived = new TreeMap<>();
     if (hasExternalTarget) {
       derived.put(FORCED_FLUSHES.name(), "true");
     }
-    if (explicit.contains(AGEING.name()) || OVERWRITES.in(settings) < AgedStore.SETTLED_OVERWRITES) {
+    if (point.isSet(AGEING.name()) || OVERWRITES.in(point.stated()) < AgedStore.SETTLED_OVERWRITES) {
       derived.put(PRECONDITIONING.name(), "0");
     }
-    boolean isSharp = explicit.contains(SHARP.name()) ? SHARP.in(settings) : Variants.SETTING.in(settings);
+    boolean isSharp = point.isSet(SHARP.name()) ? SHARP.in(settings) : Variants.SETTING.in(settings);
     if ((isSharp || AUTO_OVERWRITES.isOn(settings)) && !hasExternalTarget && gainsFromLength(settings)) {
       derived.put(OVERWRITES.name(), Long.toString(isSharp ? SHARP_OVERWRITES : autoOverwrites(settings)));
     }
-    if (FIT_WARM_UP.in(settings) && settings.text(TraceSettings.KEY).equals("-")) {
+    if (FIT_WARM_UP.in(settings) && !TraceSettings.isOn(settings)) {
       derived.putAll(fitted(settings));
     }
-    derived.keySet().removeAll(explicit);
-    return settings.with(derived);
+    point.derive(Rule.METHOD, derived);
   }
 
   private static long autoOverwrites(Configuration settings) {
@@ -115,7 +113,7 @@ final class MethodKeys {
   }
 
   private static boolean gainsFromLength(Configuration settings) {
-    if (MethodChoice.forcesFlushes(settings) || !settings.text(TraceSettings.KEY).equals("-")) {
+    if (MethodChoice.forcesFlushes(settings) || TraceSettings.isOn(settings)) {
       return false;
     }
     WorkloadSpec spec = ExperimentPlan.workload(settings);

@@ -126,7 +126,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
     Settings catalogue = catalogue(given);
     Configuration settings = new Configuration(catalogue.effective(List.of(
         Map.of("cluster.nodes", Integer.toString(nodes), REPLICAS, Integer.toString(Math.min(3, nodes))), given)));
-    settings = TopologySettings.effective(settings, given.keySet());
+    settings = TopologySettings.withReplicas(settings, given.containsKey(REPLICAS));
     if (settings.intOf(REPLICAS) > nodes) {
       throw new UserException(REPLICAS + " is " + settings.text(REPLICAS) + ", but --new lists only " + nodes
           + "; lower it or add nodes");
@@ -136,6 +136,8 @@ public record NodeSettings(SortedMap<String, String> texts) {
       settings = settings.with(Map.of(key, given.getOrDefault(key, majority)));
     }
     StoreSettings.check(settings);
-    return MemoryBudget.effective(settings, given.keySet(), catalogue.designs());
+    PointSettings node = PointSettings.of(settings, given.keySet());
+    MemoryBudget.deriveOptions(node, catalogue.designs());
+    return node.current();
   }
 }

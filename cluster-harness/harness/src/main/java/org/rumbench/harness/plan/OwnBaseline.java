@@ -1,7 +1,6 @@
 package org.rumbench.harness.plan;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,14 +37,11 @@ final class OwnBaseline {
     return against.equals(experiment.against()) ? Optional.empty() : Optional.of(experiment.withAgainst(against));
   }
 
-  /// The arguments of `--set`. With `--what-if` they choose the user's design alone, whose variants include the others.
-  static Map<String, String> arguments(ExperimentPlan plan, Map<String, String> given, List<EngineFactory> factories) {
+  /// With `--what-if`, the user's design, which then runs alone: its variants include the others.
+  static Optional<String> onlyDesign(ExperimentPlan plan, List<EngineFactory> factories) {
     Set<String> named = named(plan, factories);
-    Map<String, String> arguments = new TreeMap<>(given);
-    if (Variants.SETTING.in(plan.base()) && named.size() == 1 && plan.designs().containsAll(named)) {
-      arguments.putIfAbsent("engines", named.iterator().next());
-    }
-    return arguments;
+    return named.stream().findFirst()
+        .filter(own -> Variants.SETTING.in(plan.base()) && named.size() == 1 && plan.designs().contains(own));
   }
 
   private static Set<String> named(ExperimentPlan plan, List<EngineFactory> factories) {

@@ -2,9 +2,9 @@ package org.rumbench.harness.plan;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
@@ -116,8 +116,12 @@ public final class PhaseLength {
 
   /// Turns a key off if the command line gives the length of a phase to which it applies, and [#OVERWRITES] also
   /// without `workload.dataBytes`; unless the command line sets the key too.
-  static Configuration effective(Configuration settings, Set<String> given, List<PhasePlan> phases) {
-    List<PhasePlan> fixed = phases.stream().filter(phase -> given.contains(phase.name() + ".seconds")).toList();
+  static void derive(PointSettings point, List<PhasePlan> phases) {
+    Configuration settings = point.current();
+    List<PhasePlan> fixed = phases.stream()
+        .filter(phase -> point.isSet(phase.name() + ".seconds", Layer.COMMAND_LINE)
+            || point.ruleOf(phase.name() + ".seconds").isPresent())
+        .toList();
     Map<String, String> off = new TreeMap<>();
     if (!DataSize.BYTES.isOn(settings) || !fixed.isEmpty()) {
       off.put(OVERWRITES.name(), "0");
@@ -125,7 +129,6 @@ public final class PhaseLength {
     if (fixed.stream().anyMatch(phase -> !phase.isClosed(settings))) {
       off.put(SAMPLES.name(), "0");
     }
-    off.keySet().removeAll(given);
-    return settings.with(off);
+    point.deriveBelow(Layer.COMMAND_LINE, Rule.FIXED_LENGTH, off);
   }
 }

@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -83,21 +81,20 @@ public final class PhaseWork {
   }
 
   /// Turns overwrites into operations, unless those are set, and lifts a default duration. A trace has its own length.
-  static Configuration effective(Configuration settings, Set<String> explicit, List<PhasePlan> phases) {
-    Map<String, String> derived = new TreeMap<>();
+  static void derive(PointSettings point, List<PhasePlan> phases) {
+    Configuration settings = point.current();
     for (PhasePlan phase : phases) {
       double overwrites = settings.doubleOf(phase.name() + OVERWRITES);
       String key = phase.name() + ".operations";
-      if (overwrites > 0 && settings.longOf(key) == 0 && settings.text(TraceSettings.KEY).equals("-")) {
+      if (overwrites > 0 && settings.longOf(key) == 0 && !TraceSettings.isOn(settings)) {
         WorkloadSpec spec = ExperimentPlan.workload(settings);
         OperationMix mix = ownMix(settings, phase).orElse(spec.mix());
-        derived.put(key, Long.toString(mix.operationsToWrite(overwrites * spec.records())));
-        if (!explicit.contains(phase.name() + ".seconds") && !settings.text(phase.name() + ".arrival").equals("ramp")) {
-          derived.put(phase.name() + ".seconds", Long.toString(TraceSettings.UNLIMITED_SECONDS));
+        point.replace(Rule.PHASE_WORK, Map.of(key, Long.toString(mix.operationsToWrite(overwrites * spec.records()))));
+        if (point.isOpen(phase.name() + ".seconds") && !settings.text(phase.name() + ".arrival").equals("ramp")) {
+          point.derive(Rule.PHASE_WORK, phase.name() + ".seconds", TraceSettings.UNLIMITED_SECONDS);
         }
       }
     }
-    return settings.with(derived);
   }
 
   /// Refuses a mix where the operations are not the driver's to choose.

@@ -29,6 +29,11 @@ public interface PlanExtension {
     return ALL.stream().flatMap(extension -> extension.costs(cell).stream()).findFirst();
   }
 
+  /// The phases that no study leaves out.
+  static List<PhasePlan> withoutOmitted(Configuration settings, List<PhasePlan> phases) {
+    return phases.stream().filter(phase -> ALL.stream().noneMatch(each -> each.omits(settings, phase))).toList();
+  }
+
   /// See [#costsOf].
   default Optional<Costs> costs(PlannedCell cell) {
     return Optional.empty();

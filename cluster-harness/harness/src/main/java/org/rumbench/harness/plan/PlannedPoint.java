@@ -11,20 +11,24 @@ import org.rumbench.workload.WorkloadSpec;
 /// @param label         the swept keys and values, or the point's name
 /// @param designs       the designs measured at it
 /// @param phases        its phases, in order
-/// @param assignments   every value given for it, from the lowest precedence to the highest
-/// @param configuration its effective settings
+/// @param settings      the origin of its settings
+/// @param configuration its effective settings; those of a variant or of ageing differ from `settings`
 /// @param workload      the workload that they describe
 /// @param script        the method of all its cells
 record PlannedPoint(
-    SortedMap<String, String> label, List<String> designs, List<PhasePlan> phases, List<Assignment> assignments,
+    SortedMap<String, String> label, List<String> designs, List<PhasePlan> phases, PointSettings settings,
     Configuration configuration, WorkloadSpec workload, CellScript script) {
+  List<Assignment> assignments() {
+    return settings.assignments();
+  }
+
   PlannedPoint named(String name) {
     SortedMap<String, String> named = new TreeMap<>(label);
     named.put(Goal.POINT, name);
-    return new PlannedPoint(named, designs, phases, assignments, configuration, workload, script);
+    return new PlannedPoint(named, designs, phases, settings, configuration, workload, script);
   }
 
   PlannedPoint with(CellScript other) {
-    return new PlannedPoint(label, designs, phases, assignments, configuration, workload, other);
+    return new PlannedPoint(label, designs, phases, settings, configuration, workload, other);
   }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -40,32 +41,34 @@ final class Planner {
   private final Settings settings;
   private final Precedence precedence;
   private final PointChecks checks;
-  private final TraceSettings traces;
+  private final Stages stages;
   private final List<String> absentDesigns;
   private final List<Assignment> inFile;
   private final List<Assignment> given;
   private final @Nullable String typedLaunch;
   private final Optional<String> emulatedFor;
+  private final Optional<String> onlyDesign;
 
+  /// `onlyDesign` replaces the designs of the experiment.
   Planner(
       ExperimentFile experiment, Map<String, String> arguments, List<EngineFactory> installed,
-      Function<String, WorkloadFiles.Content> reader) {
+      Function<String, WorkloadFiles.Content> reader, Optional<String> onlyDesign) {
     this.experiment = experiment;
+    this.onlyDesign = onlyDesign;
     this.factories = Engines.withLibraries(installed, allSettings(experiment, arguments));
     this.settings = Settings.of(factories, experiment.phases());
-    this.precedence = new Precedence(experiment, settings, new WorkloadSettings(reader));
+    this.precedence = new Precedence(settings, new WorkloadSettings(reader));
     this.checks = new PointChecks(factories, experiment.against());
-    this.traces = new TraceSettings(experiment.path());
+    this.stages = new Stages(experiment, settings);
     this.absentDesigns = experiment.optionalDesigns().stream()
         .filter(design -> factories.stream().noneMatch(factory -> factory.name().equals(design))).toList();
     this.typedLaunch = arguments.get(NodeHosts.LAUNCH);
-    List<Assignment> written = validated(experiment.assignments());
+    this.inFile = validated(experiment.assignments());
     this.given = validated(new TreeMap<>(arguments).entrySet().stream()
         .map(each -> new Assignment(
             Settings.keyOf(each.getKey()), each.getValue(), Layer.COMMAND_LINE, "--set " + each.getKey()))
         .toList());
-    this.emulatedFor = Emulation.neededBy(written, given, factories);
-    this.inFile = emulatedFor.isEmpty() ? written : written.stream().map(Emulation::onRealClock).toList();
+    this.emulatedFor = Emulation.neededBy(inFile, given, factories);
   }
 
   /// Every key that is set anywhere, with one of its values.
@@ -82,23 +85,26 @@ final class Planner {
   /// Points that fill their trees all get the size of the largest, because amplification grows with the data.
   ExperimentPlan plan() {
     ExperimentPlan first = expand();
-    ExperimentPlan plan = precedence.keyMemory().hasRisen() ? expand() : first;
+    ExperimentPlan plan = stages.keyMemory().hasRisen() ? expand() : first;
     DoubleSummaryStatistics treeBytes = plan.defaults().cells().stream()
         .filter(cell -> cell.repeat() == 1 && DataSize.FILL_TREE.in(cell.configuration()))
         .map(PlannedCell::configuration).distinct()
-        .mapToDouble(each -> DataSize.uncheckedTreeBytes(each, factories(plan.designs())))
+        .mapToDouble(each -> DataSize.treeBytes(each, factories(plan.designs())))
         .summaryStatistics();
     if (treeBytes.getMin() >= treeBytes.getMax()) {
       return plan;
     }
-    precedence.setTreeBytes(treeBytes.getMax());
+    stages.setTreeBytes(treeBytes.getMax());
     return expand();
   }
 
   private ExperimentPlan expand() {
     List<Assignment> common = assignments(List.of());
-    List<PhasePlan> all = experiment.phases();
-    Configuration base = located(common, () -> forPhases(precedence.resolve(common, all), common, all))
+    Configuration base = located(common, () -> {
+      PointSettings merged = merged(common);
+      stages.derive(merged, experiment.phases(), runDesigns(common), runDesigns(common));
+      return merged.current();
+    })
         .with(experiment.aliasTexts()).with(experiment.pointTexts(Assignment.texts(given).keySet()))
         .with(absentDesigns.isEmpty() ? Map.of() : Map.of(CheckRow.ABSENT_DESIGNS, String.join(",", absentDesigns)));
     List<String> designs = designs(base);
@@ -147,13 +153,15 @@ final class Planner {
     Configuration recorded = base.with(hasSteps ? SpaceLadders.recorded(factories(designs)) : Map.of())
         .with(isSet(JvmMemory.HEAP) || isSet(JvmMemory.DIRECT) ? Map.of() : JvmMemory.largest(points))
         .with(variants.recipes());
-    return new ExperimentPlan(experiment, recorded, designs, experiment.phases(), List.copyOf(cells), notices);
+    Map<SortedMap<String, String>, SortedMap<String, String>> reasons = new HashMap<>();
+    prepared.points().forEach(point -> reasons.put(point.label(), point.settings().reasons()));
+    return new ExperimentPlan(experiment, recorded, designs, experiment.phases(), List.copyOf(cells), notices, reasons);
   }
 
   /// Where a point runs otherwise than its input suggests.
   private Stream<String> inputNotices(PlannedPoint point) {
     Stream<Optional<String>> others = Stream.of(ReachedCompression.notice(point.workload()), ClusterSize.notice(point),
-        AutoMemory.keyNotice(point, precedence.keyMemory()));
+        AutoMemory.keyNotice(point, stages.keyMemory()));
     return Stream.concat(TracePhases.notices(point).stream(), others.flatMap(Optional::stream));
   }
 
@@ -362,40 +370,45 @@ final class Planner {
     List<Assignment> assignments = assignments(varied);
     KeyEffects.checkOverrides(assignments);
     return located(assignments, () -> {
-      Configuration resolved = precedence.resolve(assignments, listed);
-      boolean showsTimings = experiment.showsTimings() && !UndecidedTimings.areSkipped(resolved);
-      List<PhasePlan> phases = TracePhases.replaying(
-          resolved, PhaseLength.withoutSkipped(resolved, withoutOmitted(resolved, listed)), showsTimings);
-      Configuration configuration = JvmMemory.effective(forPhases(resolved, assignments, phases), phases,
-          Assignment.texts(assignments).keySet(), factories(designs));
+      PointSettings merged = merged(assignments);
+      List<PhasePlan> phases = stages.derive(merged, listed, runDesigns(assignments), factories(designs));
+      Configuration configuration = merged.current();
       List<String> having = factories(designs).stream()
           .filter(design -> SpaceLadders.hasStep(design, configuration, label.containsKey(SpaceLadders.KEY)))
           .map(EngineFactory::name).toList();
-      CellScript script = new MethodChoice(configuration, phases).script(having, factories, showsTimings, assignments);
+      CellScript script =
+          new MethodChoice(configuration, phases).script(having, factories, stages.showsTimings(merged), assignments);
       PlannedPoint point = new PlannedPoint(
-          label, having, phases, assignments, configuration, WorkloadSettings.workload(configuration), script);
+          label, having, phases, merged, configuration, WorkloadSettings.workload(configuration), script);
       checks.check(point);
       return point;
     });
   }
 
-  /// Adds the settings that depend on which phases run.
-  private Configuration forPhases(Configuration resolved, List<Assignment> assignments, List<PhasePlan> phases) {
-    Set<String> explicit = Assignment.texts(assignments).keySet();
-    return Concurrency.effective(
-        RecordLimit.effective(traces.effective(resolved, assignments, phases), explicit), explicit, phases);
+  /// The settings of a point, with the rules that hold for the whole run.
+  private PointSettings merged(List<Assignment> assignments) {
+    PointSettings point =
+        precedence.merge(assignments, runDesigns(assignments).stream().map(EngineFactory::name).toList());
+    onlyDesign.ifPresent(design -> point.replace(Rule.OWN_DESIGN, Map.of("engines", design)));
+    if (emulatedFor.isPresent()) {
+      point.deriveBelow(Layer.POINT, Rule.REAL_CLOCK, Map.of(Settings.TARGET, "embedded"));
+    }
+    return point;
   }
 
-  private static List<PhasePlan> withoutOmitted(Configuration settings, List<PhasePlan> listed) {
-    return listed.stream()
-        .filter(phase -> PlanExtension.ALL.stream().noneMatch(extension -> extension.omits(settings, phase)))
+  /// The designs of the run; all, if neither `engines` nor the experiment names any.
+  private List<EngineFactory> runDesigns(List<Assignment> assignments) {
+    List<String> chosen = names(onlyDesign.orElse(Assignment.texts(assignments).getOrDefault("engines", "")));
+    List<String> names = chosen.isEmpty() ? experiment.designs() : chosen;
+    return factories.stream().filter(design -> names.isEmpty() ? !design.isOutside() : names.contains(design.name()))
         .toList();
   }
 
   private List<String> skippedOpenLoops(List<PlannedPoint> points) {
     List<PlannedPoint> skipping = points.stream()
         .filter(point -> PhaseLength.SKIP.in(point.configuration()))
-        .filter(point -> !point.phases().equals(withoutOmitted(point.configuration(), listedPhases(named(point)))))
+        .filter(point -> !point.phases().equals(
+            PlanExtension.withoutOmitted(point.configuration(), listedPhases(named(point)))))
         .toList();
     List<String> names = skipping.stream().flatMap(point -> named(point).stream()).map(ExperimentPoint::name)
         .distinct().toList();

@@ -193,7 +193,7 @@ final class PreparedPoints {
     String name = ageings.isEmpty() ? AGEING : AGEING + "-" + user.label().get(Goal.POINT);
     CellScript whole = new MethodChoice(settings, List.of()).script(List.of(), List.of(), true, user.assignments());
     CellScript script = whole.on(new CellScript.Store(StoreRole.AGEING, name, 0), whole.load(), whole.warmUp());
-    all.add(new PlannedPoint(user.label(), user.designs(), List.of(), user.assignments(), settings,
+    all.add(new PlannedPoint(user.label(), user.designs(), List.of(), user.settings(), settings,
         ExperimentPlan.workload(settings), script).named(name));
     return all.getLast();
   }

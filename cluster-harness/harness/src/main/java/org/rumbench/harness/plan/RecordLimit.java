@@ -1,8 +1,6 @@
 package org.rumbench.harness.plan;
 
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import org.rumbench.harness.UserException;
 import org.rumbench.workload.WorkloadSpec;
 
@@ -14,15 +12,13 @@ final class RecordLimit {
 
   private RecordLimit() {}
 
-  /// Raises the limit to the largest record, unless it is set (`explicit`).
-  static Configuration effective(Configuration settings, Set<String> explicit) {
-    if (settings.target().isBare() || explicit.contains(KEY)) {
-      return settings;
-    }
+  /// Raises the limit to the largest record.
+  static void derive(PointSettings point) {
+    Configuration settings = point.current();
     long neededBytes = ExperimentPlan.workload(settings).greatestRecordBytes();
-    return neededBytes > settings.longOf(KEY) && isPossible(settings, neededBytes)
-        ? settings.with(Map.of(KEY, Long.toString(neededBytes)))
-        : settings;
+    if (!settings.target().isBare() && neededBytes > settings.longOf(KEY) && isPossible(settings, neededBytes)) {
+      point.derive(Rule.RECORD_LIMIT, KEY, neededBytes);
+    }
   }
 
   /// Refuses a workload whose largest record the cluster would reject.

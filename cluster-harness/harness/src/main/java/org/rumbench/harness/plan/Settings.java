@@ -294,6 +294,11 @@ public final class Settings {
     }
   }
 
+  /// Whether a key is no option of another design.
+  public static boolean concerns(String key, String design) {
+    return !key.startsWith(ENGINE_PREFIX) || key.startsWith(ENGINE_PREFIX + design + ".");
+  }
+
   /// The key that sets an engine option for every design; any other key itself.
   static String sharedKeyOf(String key) {
     return key.startsWith(ENGINE_PREFIX) ? SHARED_PREFIX + key.substring(key.indexOf('.', ENGINE_PREFIX.length()) + 1) : key;

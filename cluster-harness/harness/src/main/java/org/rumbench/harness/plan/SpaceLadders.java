@@ -49,14 +49,15 @@ public final class SpaceLadders {
     return texts;
   }
 
-  /// Adds the options of the step, which replace any other value.
-  static Configuration effective(Configuration settings, List<EngineFactory> designs) {
+  /// Derives the options of the step, which replace any other value.
+  static void derive(PointSettings point, List<EngineFactory> designs) {
+    Configuration settings = point.current();
     Map<String, String> texts = new TreeMap<>();
     for (EngineFactory design : settings.longOf(KEY) == 0 ? List.<EngineFactory>of() : designs) {
       Map<String, String> options = of(design).getOrDefault(settings.longOf(KEY), Map.of());
       options.forEach((name, text) -> texts.put(Settings.ENGINE_PREFIX + design.name() + "." + name, text));
     }
-    return settings.with(texts);
+    point.replace(Rule.SPACE_STEP, texts);
   }
 
   /// Whether a design has the step of these settings. If not, and the step is not swept, it is refused.

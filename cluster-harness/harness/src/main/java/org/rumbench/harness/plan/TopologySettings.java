@@ -2,7 +2,6 @@ package org.rumbench.harness.plan;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,9 +82,9 @@ public final class TopologySettings {
   }
 
   /// The settings with the N that the replicas per data centre add up to.
-  static Configuration effective(Configuration settings, Set<String> explicit) {
+  static Configuration withReplicas(Configuration settings, boolean isTotalSet) {
     String total = Integer.toString(replication(settings).replicas());
-    UserException.require(!explicit.contains(TOTAL_REPLICAS) || settings.text(TOTAL_REPLICAS).equals(total),
+    UserException.require(!isTotalSet || settings.text(TOTAL_REPLICAS).equals(total),
         TOTAL_REPLICAS + " is " + settings.text(TOTAL_REPLICAS) + ", but " + REPLICAS + " adds up to " + total
             + "; set it to that, or leave it out");
     return settings.with(Map.of(TOTAL_REPLICAS, total));

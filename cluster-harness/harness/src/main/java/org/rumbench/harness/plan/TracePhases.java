@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.workload.TraceReplay;
 
 /// Divides a trace among the phases of a cell. Nothing is replayed twice, which would turn inserts into updates.
@@ -16,18 +16,22 @@ final class TracePhases {
 
   private TracePhases() {}
 
-  /// The phases that replay a trace. Where only counts are shown, the first one replays all of it.
-  static List<PhasePlan> replaying(Configuration settings, List<PhasePlan> phases, boolean showsTimings) {
-    return showsTimings || settings.text(TraceSettings.KEY).equals("-") ? phases : List.of(phases.getFirst());
+  /// Returns the phases that run. Where only counts are shown, the first one replays all of a trace.
+  static List<PhasePlan> derive(PointSettings point, List<PhasePlan> listed, boolean showsTimings) {
+    if (!TraceSettings.isOn(point.current())) {
+      return listed;
+    }
+    List<PhasePlan> phases = showsTimings ? listed : List.of(listed.getFirst());
+    point.replace(Rule.TRACE_PHASES, divided(point, phases));
+    return phases;
   }
 
   /// Gives the phases without an operation limit equal parts of what the others leave. Lifts the durations that were
   /// not chosen for this trace: the defaults, and those of the experiment if the command line names the trace.
-  static Configuration effective(Configuration settings, List<Assignment> assignments, List<PhasePlan> phases) {
+  private static Map<String, String> divided(PointSettings point, List<PhasePlan> phases) {
+    Configuration settings = point.current();
     TraceReplay replay = TraceSettings.replay(settings);
-    Set<String> explicit = Assignment.texts(assignments).keySet();
-    boolean isTraceGiven = assignments.stream()
-        .anyMatch(each -> each.key().equals(TraceSettings.KEY) && each.layer() == Assignment.Layer.COMMAND_LINE);
+    Layer chosen = point.isSet(TraceSettings.KEY, Layer.COMMAND_LINE) ? Layer.POINT : Layer.PHASE;
     long total = replay.trace().summary().operations();
     long[] limits =
         phases.stream().mapToLong(phase -> Math.min(total, settings.longOf(phase.name() + ".operations"))).toArray();
@@ -46,34 +50,29 @@ final class TracePhases {
         throw new UserException(String.format(Locale.ROOT, "the trace's %,d operations leave none for phase %s; "
             + "lower the other phases' operations, or run the experiment replay", total, name));
       }
-      String arrival = arrival(settings, assignments, phases.get(i), replay);
-      boolean isLimited = assignments.stream().anyMatch(each -> each.key().equals(name + ".seconds")
-          && (!isTraceGiven || each.layer().compareTo(Assignment.Layer.POINT) >= 0));
-      long seconds = isLimited || arrival.equals("ramp")
+      String arrival = arrival(point, phases.get(i), replay);
+      long seconds = point.isSet(name + ".seconds", chosen) || arrival.equals("ramp")
           ? settings.longOf(name + ".seconds")
           : TraceSettings.UNLIMITED_SECONDS;
       if (arrival.equals(PhasePlan.RECORDED)) {
         // The margin leaves time for the last response.
         seconds = Math.min(seconds, (long) Math.ceil(replay.seconds(position, count) + 0.01));
-      } else if (arrival.equals("closed") && !explicit.contains(name + ".inFlight")) {
-        derived.put(name + ".inFlight", Long.toString(PhasePlan.max().inFlight()));
       }
       derived.putAll(Map.of(name + ".arrival", arrival, name + ".operations", Long.toString(count),
           name + ".seconds", Long.toString(seconds)));
       position += count;
     }
-    return settings.with(derived);
+    return derived;
   }
 
   /// Without timestamps, recorded arrivals fall back to a closed loop, unless `--set` or a sweep asks for them.
-  private static String arrival(
-      Configuration settings, List<Assignment> assignments, PhasePlan phase, TraceReplay replay) {
+  private static String arrival(PointSettings point, PhasePlan phase, TraceReplay replay) {
+    Configuration settings = point.current();
     String key = phase.name() + ".arrival";
     if (!phase.isRecorded(settings) || replay.trace().summary().hasTimes()) {
       return settings.text(key);
     }
-    if (assignments.stream()
-        .anyMatch(each -> each.key().equals(key) && each.layer().compareTo(Assignment.Layer.POINT) >= 0)) {
+    if (point.isSet(key, Layer.POINT)) {
       throw new UserException(key + " is recorded, but the trace has no timestamps; set closed, or poisson and a rate");
     }
     return "closed";

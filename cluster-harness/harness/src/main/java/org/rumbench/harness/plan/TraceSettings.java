@@ -83,10 +83,11 @@ public final class TraceSettings {
   }
 
   /// Adds what follows from the trace, if there is one.
-  Configuration effective(Configuration settings, List<Assignment> assignments, List<PhasePlan> phases) {
+  void derive(PointSettings point, List<PhasePlan> phases) {
+    Configuration settings = point.current();
     String path = settings.text(KEY);
     if (path.equals("-")) {
-      return settings;
+      return;
     }
     if (settings.doubleOf(SPEED) == 0) {
       throw new UserException(
@@ -101,7 +102,7 @@ public final class TraceSettings {
     derived.putAll(Map.of(DIGEST, trace.digest(), WorkloadSettings.SPEC, TraceReplay.NAME,
         WorkloadSettings.RECORDS, Long.toString(trace.summary().preloaded().count()),
         "workload.update", "whole-record", "workload.overwrites", "0"));
-    return TracePhases.effective(settings.with(derived), assignments, phases);
+    point.replace(Rule.TRACE, derived);
   }
 
   /// Refuses what a replay cannot do, and recorded arrivals without a trace.

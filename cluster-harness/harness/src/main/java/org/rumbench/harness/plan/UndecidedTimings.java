@@ -2,7 +2,7 @@ package org.rumbench.harness.plan;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import org.rumbench.harness.plan.Assignment.Layer;
 
 /// Saves a what-if the time of phases whose timings it could not decide.
 final class UndecidedTimings {
@@ -19,28 +19,26 @@ final class UndecidedTimings {
     return SKIP.in(base) && Variants.SETTING.in(base) && base.intOf("run.repeats") < DECIDING_REPEATS;
   }
 
-  /// The arguments of `--set`, with those that shorten the phases.
-  static Map<String, String> arguments(ExperimentPlan plan, Map<String, String> given) {
-    Map<String, String> arguments = new TreeMap<>(given);
-    if (!areSkipped(plan.base())) {
-      return arguments;
+  /// Shortens the phases, unless the command line asks for timings. A trace is replayed whole.
+  static void derive(PointSettings point, List<PhasePlan> phases) {
+    Configuration settings = point.current();
+    if (!areSkipped(settings)) {
+      return;
     }
-    if (given.keySet().stream().anyMatch(key -> asksForTimings(plan, key))) {
-      arguments.put(SKIP.name(), "false");
-      return arguments;
+    if (point.setFrom(Layer.COMMAND_LINE).keySet().stream().anyMatch(key -> asksForTimings(phases, key))) {
+      point.replace(Rule.UNTIMED, Map.of(SKIP.name(), "false"));
+      return;
     }
-    for (PhasePlan phase : TraceSettings.isOn(plan.base()) ? List.<PhasePlan>of() : plan.phases()) {
-      arguments.put(phase.name() + ".seconds", "1");
-      if (!phase.isClosed(plan.base())) {
-        arguments.put(phase.name() + ".rate", TOKEN_RATE);
-        arguments.put(phase.name() + CommonRate.SHARE, "0");
+    for (PhasePlan phase : TraceSettings.isOn(settings) ? List.<PhasePlan>of() : phases) {
+      point.replace(Rule.UNTIMED, Map.of(phase.name() + ".seconds", "1"));
+      if (!phase.isClosed(settings)) {
+        point.replace(Rule.UNTIMED, Map.of(phase.name() + ".rate", TOKEN_RATE, phase.name() + CommonRate.SHARE, "0"));
       }
     }
-    return arguments;
   }
 
-  private static boolean asksForTimings(ExperimentPlan plan, String key) {
+  private static boolean asksForTimings(List<PhasePlan> phases, String key) {
     return key.matches("turns|storage|device")
-        || (!key.equals("run.repeats") && plan.phases().stream().anyMatch(phase -> key.startsWith(phase.name() + ".")));
+        || (!key.equals("run.repeats") && phases.stream().anyMatch(phase -> key.startsWith(phase.name() + ".")));
   }
 }

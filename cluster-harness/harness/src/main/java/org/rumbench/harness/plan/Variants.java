@@ -209,13 +209,15 @@ public final class Variants {
       UserException.require(each.layer() != Assignment.Layer.SWEEP || !isChanged,
           "the experiment sweeps " + each.key());
     }
-    Configuration settings = JvmMemory.effective(point.configuration().with(changes), point.phases(),
-        Assignment.texts(point.assignments()).keySet(), List.of(design));
+    Configuration changed = point.configuration().with(changes);
+    Map<String, String> memory = JvmMemory.needed(changed, point.phases(), List.of(design));
+    memory.keySet().removeIf(point.settings()::isSet);
+    Configuration settings = changed.with(memory);
     var _ = StoreSettings.effectiveOptions(design, settings);
     SortedMap<String, String> sweep = sweep(point, variant.label);
     recipes.put(VariantCells.recipeKey(design.name(), sweep),
         variant.lines.isEmpty() ? recipe(design, changes) : String.join("; ", variant.lines));
-    return new PlannedPoint(sweep, List.of(design.name()), point.phases(), point.assignments(), settings,
+    return new PlannedPoint(sweep, List.of(design.name()), point.phases(), point.settings(), settings,
         WorkloadSettings.workload(settings), point.script());
   }
 

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RequestDistribution;
@@ -48,9 +49,10 @@ final class WorkloadSettings {
     this.reader = reader;
   }
 
-  /// The settings that the workload file contributes. `below` are the keys set with lower precedence than the file,
-  /// `above` those with higher.
-  Map<String, String> fromFile(Configuration settings, Set<String> below, Set<String> above) {
+  /// The settings that the workload file contributes. One that the command line names overrides the experiment's.
+  Map<String, String> fromFile(PointSettings point) {
+    Configuration settings = point.stated();
+    Layer above = point.isSet(SPEC, Layer.COMMAND_LINE) ? Layer.POINT : Layer.SETTINGS;
     String spec = settings.text(SPEC);
     WorkloadFiles.Content file = files.computeIfAbsent(spec, name -> checked(() -> reader.apply(name)));
     Map<String, String> content = new TreeMap<>();
@@ -58,11 +60,11 @@ final class WorkloadSettings {
     boolean hasCount = content.remove(RECORD_COUNT) != null;
     if (WorkloadFiles.isBuiltIn(spec)) {
       // The name implies the properties; only those that override the experiment must be listed.
-      content.keySet().retainAll(below);
+      content.keySet().removeIf(key -> !point.isSet(key));
     } else {
       content.remove(INSERT_START);
       content.remove(INSERT_COUNT);
-      if (hasCount && !above.contains(RECORDS)) {
+      if (hasCount && !point.isSet(RECORDS, above)) {
         Map<String, String> others = parserSettings(settings);
         others.keySet().removeIf(key -> key.equals(RECORDS) || key.equals(RECORD_COUNT));
         WorkloadSpec alone = checked(() -> WorkloadFiles.load(spec, file, others));
@@ -74,7 +76,7 @@ final class WorkloadSettings {
       }
       content.put(ExperimentPlan.READ, file.notice().isEmpty() ? "whole" : file.notice());
     }
-    content.keySet().removeAll(above);
+    content.keySet().removeIf(key -> point.isSet(key, above));
     return content;
   }
 
@@ -107,13 +109,14 @@ final class WorkloadSettings {
         .filter(type -> key.equals(Settings.YCSB_PREFIX + type.shareProperty())).findFirst();
   }
 
-  /// Keeps the proportions among `keys` exact, and scales the others to fill the remainder.
-  static Configuration withExactProportions(Configuration settings, Set<String> keys) {
-    OperationMix weights = workload(settings).mix();
+  /// Keeps the proportions of the command line exact, and scales the others to fill the remainder.
+  static void deriveMix(PointSettings point) {
+    OperationMix weights = workload(point.current()).mix();
     Map<OperationType, Double> exact = new EnumMap<>(OperationType.class);
-    keys.forEach(key -> operationOf(key).ifPresent(type -> exact.put(type, weights.of(type))));
+    point.setFrom(Layer.COMMAND_LINE).keySet()
+        .forEach(key -> operationOf(key).ifPresent(type -> exact.put(type, weights.of(type))));
     if (exact.isEmpty()) {
-      return settings;
+      return;
     }
     OperationMix mix = weights.with(exact);
     Map<String, String> all = new TreeMap<>();
@@ -121,7 +124,7 @@ final class WorkloadSettings {
       all.put(Settings.YCSB_PREFIX + type.shareProperty(),
           new BigDecimal(mix.of(type)).round(new MathContext(12)).stripTrailingZeros().toPlainString());
     }
-    return settings.with(all);
+    point.replace(Rule.EXACT_MIX, all);
   }
 
   static WorkloadSpec workload(Configuration settings) {

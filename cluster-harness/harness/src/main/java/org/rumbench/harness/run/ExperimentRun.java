@@ -126,6 +126,9 @@ public final class ExperimentRun {
 
   private void printLines(RunStart start) {
     PlanText.lines(start.plan()).forEach(terminal::println);
+    if (!isBrief) {
+      PlanText.derived(start.plan()).forEach(terminal::println);
+    }
     start.notices().forEach(terminal::println);
   }
 

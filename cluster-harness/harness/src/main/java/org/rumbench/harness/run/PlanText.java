@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -180,6 +181,21 @@ public final class PlanText {
     add(lines, plan, "notice: not applicable", cell -> obstacles.of(cell).orElse(""));
     notices(plan).forEach(notice -> lines.add("notice: " + notice));
     return lines;
+  }
+
+  /// A line for each derived setting, with its value and the reason.
+  public static List<String> derived(ExperimentPlan whole) {
+    ExperimentPlan plan = whole.defaults().withoutAgeing();
+    List<String> lines = new ArrayList<>();
+    plan.reasons().values().stream().flatMap(reasons -> reasons.keySet().stream()).distinct().sorted()
+        .filter(key -> plan.designs().stream().anyMatch(design -> Settings.concerns(key, design)))
+        .forEach(key -> add(lines, plan, "derived " + key, cell -> valueAndReason(plan, cell, key)));
+    return lines;
+  }
+
+  private static String valueAndReason(ExperimentPlan plan, PlannedCell cell, String key) {
+    return Optional.ofNullable(plan.reasons().get(cell.sweep())).map(reasons -> reasons.get(key))
+        .map(reason -> cell.configuration().text(key) + "; " + reason).orElse("");
   }
 
   /// The labels of the variants, by design.

@@ -2,6 +2,7 @@ package org.rumbench.harness.run;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,6 +21,7 @@ import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.result.CacheState;
 import org.rumbench.result.Cell;
@@ -28,6 +30,7 @@ import org.rumbench.result.Floor;
 import org.rumbench.result.Goal;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Phase;
+import org.rumbench.result.PointValues;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 
@@ -41,6 +44,7 @@ final class RecordAssembly {
   private final String startTime;
   private final String commandLine;
   private final List<String> explicitKeys;
+  private final List<PointValues> points;
   private final List<String> notices;
   private final String engineFiles;
   private final List<String> hosts;
@@ -57,6 +61,7 @@ final class RecordAssembly {
     this.machine = machine;
     this.startTime = startTime;
     this.explicitKeys = ExplicitKeys.of(plan, run.given());
+    this.points = points(plan);
     String redacted = commandLine;
     for (String key : explicitKeys) {
       redacted = plan.experiment().isSecret(key) ? Redaction.commandLine(redacted, key) : redacted;
@@ -87,7 +92,21 @@ final class RecordAssembly {
     return new Provenance(machine.commit(), machine.isDirty(), plan.base().longOf("workload.seed"), machine.host(),
         machine.cpu(), machine.cores(), machine.memoryBytes(), machine.kernel(), machine.filesystem(),
         machine.javaVersion(), flags(), configuration, startTime, commandLine,
-        CacheState.valueOf(plan.base().enumOf("cache")), cellOrder, explicitKeys, "");
+        CacheState.valueOf(plan.base().enumOf("cache")), cellOrder, explicitKeys, points.isEmpty() ? null : points, "");
+  }
+
+  /// A variant differs from its point by its recipe, which the configuration has.
+  private static List<PointValues> points(ExperimentPlan plan) {
+    Map<SortedMap<String, String>, SortedMap<String, String>> points = new LinkedHashMap<>();
+    for (PlannedCell cell : plan.defaults().cells().stream().filter(each -> each.repeat() == 1).toList()) {
+      cell.configuration().texts().forEach((key, text) -> {
+        boolean differs = !text.equals(plan.base().texts().get(key)) || cell.sweep().containsKey(key);
+        if (differs && Settings.concerns(key, cell.design())) {
+          points.computeIfAbsent(cell.sweep(), _ -> new TreeMap<>()).put(key, Redaction.setting(key, text));
+        }
+      });
+    }
+    return points.entrySet().stream().map(each -> new PointValues(each.getKey(), each.getValue())).toList();
   }
 
   /// The sealed record of what a flow has measured so far. `initial` is the floor before the flow began: the machine's

@@ -1,9 +1,7 @@
 package org.rumbench.harness.targets;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.node.system.NodeSpec;
@@ -54,7 +52,7 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
       factory = new BudgetedFactory(factory, MemoryBudget.bytes(settings));
     }
     // A run's plan has done this for all its designs; a node or a YCSB client has no plan.
-    Configuration effective = ExternalEngines.effective(settings, Set.of(), List.of(factory));
+    Configuration effective = ExternalEngines.forStore(settings, factory);
     return new StoreSetup(
         effective, factory, StoreSettings.options(factory, effective), Durability.valueOf(settings.enumOf("durability")));
   }

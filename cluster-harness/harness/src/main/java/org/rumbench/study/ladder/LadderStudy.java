@@ -19,6 +19,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -84,7 +85,8 @@ public final class LadderStudy implements Study {
       return Map.of();
     }
     Map<String, String> defaults = new TreeMap<>();
-    DiskLadder.of(settings).ifPresent(ladder -> defaults.putAll(ladder.defaults(phases)));
+    DiskLadder.of(settings).filter(_ -> !TraceSettings.isOn(settings))
+        .ifPresent(ladder -> defaults.putAll(ladder.defaults(phases)));
     Configuration fitted = settings.with(defaults);
     phases.stream().filter(phase -> !phase.isClosed(settings))
         .forEach(step -> defaults.put(step.name() + ".inFlight", Long.toString(inFlight(fitted, step))));

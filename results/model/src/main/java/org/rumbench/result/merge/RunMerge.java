@@ -66,7 +66,7 @@ public final class RunMerge {
     String hosts = parts.stream().map(part -> part.record().provenance().host()).distinct().collect(Collectors.joining(", "));
     return new Provenance(of.commit(), of.isDirty(), of.seed(), hosts, of.cpu(), of.cores(), of.memoryBytes(),
         of.kernel(), of.filesystem(), of.javaVersion(), of.jvmFlags(), configuration, of.startTime(), commandLine, of.cache(),
-        of.cellOrder(), of.explicitKeys(), "");
+        of.cellOrder(), of.explicitKeys(), of.points(), "");
   }
 
   /// What the machine of the first driver costs.

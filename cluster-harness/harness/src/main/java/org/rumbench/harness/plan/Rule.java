@@ -1,0 +1,41 @@
+package org.rumbench.harness.plan;
+
+/// A rule by which the planner derives settings, in the order of [Stages]. A setting has at most one.
+enum Rule {
+  OWN_DESIGN("the design that your options describe"),
+  REAL_CLOCK("an external design cannot be simulated"),
+  EXACT_MIX("the given proportions, with the others scaled to the rest"),
+  TRACE("follows from the trace"),
+  REPLICATION("fitted to the nodes, the topology and the consistency level"),
+  SIMULATION("a simulated cluster stores in memory only"),
+  DEVICE("implied by the device"),
+  DATA_BYTES("the records that make workload.dataBytes"),
+  FULL_TREE("the records that fill every design's tree (workload.fillTree)"),
+  DATA_RATIO("the records that make memory.dataRatio"),
+  DEEP_TREE("a deep tree needs workload.dataBytes and no other memory setting (memory.deepTree)"),
+  AUTO_MEMORY("chosen from the data and the keys of a node (memory.autoRatio)"),
+  DEVICE_CACHE("the page cache of a simulated device needs a budget"),
+  EXTERNAL_IO("an external design reads and writes as the built-in ones do"),
+  SPACE_STEP("the options of space.step"),
+  BUDGET_OPTIONS("scaled to the memory budget"),
+  OWN_RATE("rateShare or rateOf replaces the common rate"),
+  UNTIMED("a what-if with under five repeats shows no timings (skipUndecidedTimings)"),
+  FIXED_LENGTH("phases are not lengthened without a size, or beside a given duration"),
+  PHASE_WORK("the phase ends after its overwrites"),
+  METHOD("the counting method that suits the workload and the target"),
+  STUDY("fitted by the experiment's study"),
+  TRACE_PHASES("the phases divide the trace"),
+  RECORD_LIMIT("raised to the largest record"),
+  THREADS("follows from --threads, or from the workload's threadcount"),
+  QUEUE_DEPTH("enough threads and requests in flight to keep a disk busy"),
+  SEPARATE_NODES("faults, membership changes and processes need separate threads for each node"),
+  EXTERNAL_TARGET("as the external store has it"),
+  JVM_MEMORY("grows with the records");
+
+  /// Why a value is what it is.
+  final String reason;
+
+  Rule(String reason) {
+    this.reason = reason;
+  }
+}

@@ -1,0 +1,126 @@
+package org.rumbench.harness.plan;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.plan.Assignment.Layer;
+
+/// Applies the [Rule]s to the points of one experiment. Each stage reads only what the earlier ones have derived. One
+/// owner.
+final class Stages {
+  private final ExperimentFile experiment;
+  private final Settings catalogue;
+  private final TraceSettings traces;
+  private final boolean hasExternalPoint;
+  private final KeyMemory keyMemory = new KeyMemory();
+  private double treeBytes;
+
+  Stages(ExperimentFile experiment, Settings catalogue) {
+    this.experiment = experiment;
+    this.catalogue = catalogue;
+    this.traces = new TraceSettings(experiment.path());
+    this.hasExternalPoint = hasExternalPoint(experiment);
+  }
+
+  /// Derives the settings of a point, and returns those of the `listed` phases that run. `designs` are those of the
+  /// whole run, and `measured` those of the point.
+  List<PhasePlan> derive(
+      PointSettings point, List<PhasePlan> listed, List<EngineFactory> designs, List<EngineFactory> measured) {
+    // 1. The workload or the trace.
+    WorkloadSettings.deriveMix(point);
+    traces.derive(point, listed);
+
+    // 2. The cluster and its device.
+    ClusterSize.derive(point);
+    DeviceSettings.derive(point);
+    catalogue.checkRanges(point.current());
+    Emulation.check(point.current());
+
+    // 3. Size and memory, either of which may follow from the other.
+    deriveSizeAndMemory(point, listed, designs);
+
+    // 4. The phases and their work.
+    deriveWork(point);
+    for (PlanExtension extension : PlanExtension.ALL) {
+      point.deriveOpen(Rule.STUDY, extension.defaults(point.current(), experiment.phases()));
+    }
+    List<PhasePlan> phases = TracePhases.derive(point, running(point.current(), listed), showsTimings(point));
+
+    // 5. Threads, and the limits of the target.
+    Concurrency.derive(point, phases, designs);
+    RecordLimit.derive(point);
+    deriveForExternalTarget(point);
+
+    // 6. The JVM. The script of the point's cells follows from the result.
+    JvmMemory.derive(point, phases, measured);
+    return phases;
+  }
+
+  private void deriveSizeAndMemory(PointSettings point, List<PhasePlan> listed, List<EngineFactory> designs) {
+    DataSize.deriveFromBytes(point);
+    if (AutoMemory.choosesBudget(point) && !MemoryBudget.RATIO.isOn(point.current())) {
+      DataSize.deriveFromTrees(point, treeBytes, designs);
+    }
+    AutoMemory.deriveDeepTree(point);
+    if (AutoMemory.fitsKeys(point)) {
+      // The keys include those that the cell inserts.
+      PointSettings trial = point.copy();
+      deriveWork(trial);
+      keyMemory.add(trial.current(), listed, designs);
+    }
+    AutoMemory.derive(point, keyMemory, designs);
+    ExternalEngines.derive(point, designs);
+    SpaceLadders.derive(point, designs);
+    MemoryBudget.deriveOptions(point, catalogue.designs());
+    DataSize.deriveFromTrees(point, treeBytes, designs);
+    DataSize.deriveFromBudget(point);
+  }
+
+  private void deriveWork(PointSettings point) {
+    CommonRate.derive(point, experiment.phases());
+    UndecidedTimings.derive(point, experiment.phases());
+    PhaseLength.derive(point, experiment.phases());
+    PhaseWork.derive(point, experiment.phases());
+    MethodKeys.derive(point, point.current().target().isExternal() || hasExternalPoint);
+  }
+
+  private static void deriveForExternalTarget(PointSettings point) {
+    if (!point.current().target().isExternal()) {
+      return;
+    }
+    Map<String, String> set = point.setFrom(Layer.SETTINGS);
+    if (point.isVaried(Settings.TARGET)) {
+      // These are meant for the points with our own nodes.
+      set.keySet().removeIf(key -> key.startsWith(Settings.ENGINE_PREFIX));
+    }
+    PlanExtension.ALL.forEach(each -> point.replace(Rule.EXTERNAL_TARGET, each.effective(point.current(), set)));
+  }
+
+  private static List<PhasePlan> running(Configuration settings, List<PhasePlan> listed) {
+    return PhaseLength.withoutSkipped(settings, PlanExtension.withoutOmitted(settings, listed));
+  }
+
+  private static boolean hasExternalPoint(ExperimentFile experiment) {
+    return Stream.concat(experiment.sweep().values().stream().flatMap(List::stream),
+            Stream.concat(experiment.assignments().stream(),
+                experiment.points().stream().flatMap(point -> point.assignments().stream())))
+        .flatMap(each -> Stream.ofNullable(experiment.expanded(Map.of(each.key(), each.text())).get(Settings.TARGET)))
+        .anyMatch(target -> TargetKind.of(target.strip().toLowerCase(Locale.ROOT)).isExternal());
+  }
+
+  boolean showsTimings(PointSettings point) {
+    return experiment.showsTimings() && !UndecidedTimings.areSkipped(point.current());
+  }
+
+  /// From now on, `workload.fillTree` gives every point these live bytes per node.
+  void setTreeBytes(double nodeBytes) {
+    treeBytes = nodeBytes;
+  }
+
+  /// Knows the points that were derived so far.
+  KeyMemory keyMemory() {
+    return keyMemory;
+  }
+}
