@@ -19,6 +19,8 @@ public final class Headlines {
       Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK, Metric.FILE_READS, Metric.MEMORY_PEAK_PER_NODE,
       Metric.MEMORY_PER_KEY);
 
+  private static final Metric THROUGHPUT_OF_RUN = Metric.MAX_THROUGHPUT.in(Phase.RUN);
+
   private Headlines() {}
 
   /// The headline metrics of a run. Without a phase called `run`, each other phase has its own latencies.
@@ -37,9 +39,18 @@ public final class Headlines {
     return List.copyOf(metrics);
   }
 
-  /// The metric itself; but a run that stored no mean space shows the space at the end, under that name.
+  /// The metric itself; but a run that stored no mean space shows the space at the end, under that name, and one whose
+  /// only closed loop is the phase `run` shows the throughput of that.
   public static Metric shown(RunRecord run, Metric metric) {
+    if (metric.equals(Metric.MAX_THROUGHPUT) && isClosedInRun(run)) {
+      return THROUGHPUT_OF_RUN;
+    }
     return metric.equals(Metric.ENGINE_SPACE_MEAN) && !hasMeanSpace(run) ? Metric.ENGINE_SPACE : metric;
+  }
+
+  private static boolean isClosedInRun(RunRecord run) {
+    return run.cells().stream().flatMap(cell -> cell.closedLoop().stream()).map(Phase::name).distinct().toList()
+        .equals(List.of(Phase.RUN));
   }
 
   static boolean hasMeanSpace(RunRecord run) {
@@ -49,7 +60,7 @@ public final class Headlines {
   /// The title of a metric's card.
   public static String title(Metric metric) {
     return switch (metric.key()) {
-      case "max-throughput" -> "Throughput";
+      case "max-throughput", "run.throughput" -> "Throughput";
       case "engine-write" -> "Write amplification";
       case "engine-write-load" -> "Write amplification, load";
       case "table-write" -> "Write amp. without WAL";

@@ -76,8 +76,11 @@ record Remedies(RunRecord run) {
         : Remedy.set(key, seconds);
   }
 
-  /// Half of the least that any design achieved in the phase.
+  /// Half of the least that any design achieved in the phase. A closed loop has no offered rate.
   Remedy lowerRate(String phase) {
+    if (run.cells().stream().flatMap(cell -> cell.phase(phase).stream()).anyMatch(Phase::isClosedLoop)) {
+      return Remedy.NONE;
+    }
     double least = run.cells().stream().flatMap(cell -> cell.phase(phase).stream())
         .mapToDouble(Phase::achievedOperationsPerSecond).min().orElse(0);
     return set(phase + ".rate", Math.max(1, Math.round(least / 2)));

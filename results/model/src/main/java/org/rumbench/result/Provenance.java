@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param filesystem file system and device that held the data.
 /// @param javaVersion java runtime version.
 /// @param jvmFlags flags of the measured virtual machines.
-/// @param configuration every configuration key with its effective value, outside the points.
+/// @param configuration every configuration key with its effective value, unless a point has another.
 /// @param startTime wall-clock start, ISO 8601 with zone.
 /// @param commandLine command line that started the run.
 /// @param cache page cache treatment, equal for all cells.

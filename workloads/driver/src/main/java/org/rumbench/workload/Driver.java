@@ -29,8 +29,9 @@ public final class Driver implements PhaseDriver {
   private final DriverSettings settings;
   private final LiveBytes liveBytes;
   private final OperationSource stream;
-  /// Only a trace has an order per key.
-  private final @Nullable KeyOrder keyOrder;
+  private final KeyOrder keyOrder = new KeyOrder();
+  /// A trace orders all operations of a key.
+  private final boolean isReplay;
   private final RecordCheck check;
   private final StaleReads staleReads;
   private final List<Operation> free = new ArrayList<>();
@@ -46,6 +47,7 @@ public final class Driver implements PhaseDriver {
   private @Nullable SharedRecords shared;
   /// Only the driver of a client thread has it.
   private @Nullable ThreadReads threadReads;
+  private boolean isOrderingWrites;
   private boolean isPumping;
   private long startsUntilPause = Long.MAX_VALUE;
   private long armedNanos = Pacer.NEVER;
@@ -65,7 +67,7 @@ public final class Driver implements PhaseDriver {
     this.settings = settings;
     this.liveBytes = liveBytes;
     this.stream = OperationSource.of(spec, entropy, settings);
-    this.keyOrder = spec.replay() == null ? null : new KeyOrder();
+    this.isReplay = spec.replay() != null;
     this.check = stream.newCheck();
     this.staleReads = new StaleReads(stream.codec, stream.versions, spec.records(), settings.shards() == 1);
   }
@@ -138,6 +140,11 @@ public final class Driver implements PhaseDriver {
   /// workload. Call it between two phases.
   public void setPreconditioning(boolean isPreconditioning) {
     changeStream(operations -> operations.setPreconditioning(isPreconditioning));
+  }
+
+  /// Makes a write of the coming phases wait for the earlier ones of its key, or ends that. Call it between two phases.
+  public void setOrderingWrites(boolean isOn) {
+    isOrderingWrites = isOn;
   }
 
   /// Ends a pause, and pauses again after starting so many operations, in this phase or in later ones. On the loop.
@@ -316,7 +323,7 @@ public final class Driver implements PhaseDriver {
 
   /// Starts one operation; returns false if none is due.
   private boolean startDue(PhaseRun run, long now) {
-    Operation released = keyOrder == null ? null : keyOrder.pollReleased();
+    Operation released = keyOrder.pollReleased();
     if (released != null) {
       released.startedNanos = now;
       dispatch(released);
@@ -347,7 +354,7 @@ public final class Driver implements PhaseDriver {
     long intended = run.intendedNanos(now);
     // A closed loop means now, and now is after the operation has been written down.
     operation.intendedNanos = run.phase() instanceof DrivenPhase.Run ? intended : operation.startedNanos;
-    boolean isHeld = keyOrder != null && !keyOrder.admit(operation);
+    boolean isHeld = isOrdered(operation) && !keyOrder.admit(operation);
     run.onStarted(operation, isHeld);
     stream.onIssued(operation);
     if (!isHeld) {
@@ -358,9 +365,13 @@ public final class Driver implements PhaseDriver {
     }
   }
 
+  private boolean isOrdered(Operation operation) {
+    return isReplay || (isOrderingWrites && KeyOrder.writes(operation));
+  }
+
   private void dispatch(Operation operation) {
     operation.ttlMillis = stream.ttlMillis(operation);
-    if (keyOrder != null && operation.request == Request.GET) {
+    if (isReplay && operation.request == Request.GET) {
       // A trace's buffers grow on demand. With one too small, a bare engine would read twice and count both.
       operation.ensureValueCapacity(liveBytes.maxBytes(operation.keyNumber));
     }
@@ -417,7 +428,7 @@ public final class Driver implements PhaseDriver {
   }
 
   private boolean isSurelyLive(Operation operation) {
-    boolean canDeleteOvertake = keyOrder == null && spec.mix().delete() > 0;
+    boolean canDeleteOvertake = !isReplay && spec.mix().delete() > 0;
     return !operation.isAbsent && !canDeleteOvertake && liveBytes.isSurelyLive(operation.keyNumber);
   }
 
@@ -455,7 +466,7 @@ public final class Driver implements PhaseDriver {
       OperationOutcome last = goOn(run, operation, outcome);
       if (last != null) {
         run.onEnded(operation, last);
-        if (keyOrder != null) {
+        if (isOrdered(operation)) {
           keyOrder.onEnded(operation);
         }
         countSide(operation, last);
@@ -608,9 +619,7 @@ public final class Driver implements PhaseDriver {
 
   /// Gives up what has had no answer in time; a late one is ignored, and its slot is not used again.
   private void abandonUnfinished(PhaseRun run) {
-    if (keyOrder != null) {
-      keyOrder.clear();
-    }
+    keyOrder.clear();
     for (Operation operation : all) {
       if (!operation.isInFlight) {
         continue;

@@ -18,7 +18,7 @@ final class KeyOrder {
     private boolean isWriting;
 
     boolean tryRun(Operation operation) {
-      boolean isWrite = operation.request == Request.PUT || operation.request == Request.DELETE;
+      boolean isWrite = writes(operation);
       if (running > 0 && (isWriting || isWrite)) {
         return false;
       }
@@ -26,6 +26,11 @@ final class KeyOrder {
       isWriting = isWrite;
       return true;
     }
+  }
+
+  /// True also while an update reads its record first.
+  static boolean writes(Operation operation) {
+    return operation.type != OperationType.READ && operation.type != OperationType.SCAN;
   }
 
   /// Whether the operation may be submitted now. If not, [#pollReleased] returns it later.

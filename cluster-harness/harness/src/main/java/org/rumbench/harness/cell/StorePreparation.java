@@ -13,6 +13,7 @@ import org.rumbench.harness.plan.CellScript.Kind;
 import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DirectReads;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.RateSource;
@@ -108,11 +109,19 @@ final class StorePreparation implements AutoCloseable {
     }
     long operations = CellScript.operations(script.steps(Kind.COUNTED, Kind.READS));
     runner.stage().target().setReadsCached(DirectReads.areCachedInWarmUp(runner.order().settings()));
+    driver.setOrderingWrites(dropsOvertakenWrites());
     List<NodeSample> end = settled(Phase.WARM_UP, script.warmUp(), pacer(operations));
+    driver.setOrderingWrites(false);
     runner.stage().target().setReadsCached(false);
     if (!runner.isStopped()) {
       assembly.atWarmedUp(end, sampler.closeSpace());
     }
+  }
+
+  /// A replica of an external engine drops a write that a newer one has overtaken, where ours log it.
+  private boolean dropsOvertakenWrites() {
+    Configuration settings = runner.order().settings();
+    return settings.target().hasOwnNodes() && Engines.named(runner.order().cell().design(), settings).isOutside();
   }
 
   /// Precedes the first step of each kind.
@@ -206,7 +215,8 @@ final class StorePreparation implements AutoCloseable {
     if (step.kind() == Kind.LOAD) {
       return List.of(drive(new DrivenPhase.Load(name, script.inFlight())));
     }
-    DrivenPhase.Max slice = DrivenPhase.Max.forOperations(name, script.inFlight(), step.operations());
+    int inFlight = name.equals(Phase.WARM_UP) ? script.warmUpInFlight() : script.inFlight();
+    DrivenPhase.Max slice = DrivenPhase.Max.forOperations(name, inFlight, step.operations());
     if (step.kind() == Kind.PRECONDITIONING) {
       return List.of(drive(slice)); // The rate of blind writes says nothing about that of the workload.
     }

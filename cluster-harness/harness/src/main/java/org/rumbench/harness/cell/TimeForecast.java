@@ -19,6 +19,7 @@ import org.rumbench.harness.plan.PlanExtension;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.Turns;
@@ -50,6 +51,7 @@ public final class TimeForecast {
   /// Bytes that engines write to files a second, which bounds a large store by its write amplification.
   private static final double FILE_BYTES = 250e6;
   private static final double WRITE_AMPLIFICATION = 7;
+  private static final double FSYNC_SECONDS = 0.0005;
 
   /// Until the JIT compiler is nearly idle.
   private static final double CLUSTER_JIT_SECONDS = 25;
@@ -178,7 +180,10 @@ public final class TimeForecast {
             step.operations() * PhaseWork.costInGets(spec, step.mix()) / rate, step.writes() * writeSeconds);
     double coldSeconds = target.isRealCluster() ? COLD_SECONDS : 0;
     phases.put(Phase.LOAD, coldSeconds + script.load().stream().mapToDouble(stepSeconds).sum());
-    phases.put(Phase.WARM_UP, script.warmUp().stream().mapToDouble(stepSeconds).sum());
+    double fsyncSeconds = StoreKeys.isSynced(settings) && !target.hasVirtualTime()
+        ? CellScript.writes(script.warmUp()) * copies * FSYNC_SECONDS / script.warmUpInFlight()
+        : 0;
+    phases.put(Phase.WARM_UP, Math.max(fsyncSeconds, script.warmUp().stream().mapToDouble(stepSeconds).sum()));
     if (script.jit().rehearsalSeconds() > 0) {
       double typicalSeconds = target.isBare() ? ENGINE_JIT_SECONDS : CLUSTER_JIT_SECONDS;
       phases.put(Phase.JIT_WARM_UP, Math.min(typicalSeconds, (double) script.jit().rehearsalSeconds()));

@@ -57,7 +57,7 @@ public final class AutoMemory {
   }
 
   static boolean applies(Configuration settings) {
-    return ratio(settings) > 0 && !settings.target().isExternal() && !TraceSettings.isOn(settings);
+    return ratio(settings) > 0 && !settings.target().isExternal();
   }
 
   /// Whether the budget depends on a [KeyMemory].
@@ -111,8 +111,9 @@ public final class AutoMemory {
   }
 
   private static long ofEachRecordMib(Configuration settings, long bytes) {
-    double records = ExperimentPlan.workload(settings).insertCount() / MemoryBudget.nodesPerCopy(settings);
-    return (long) Math.ceil(records * bytes / MIB);
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    long records = spec.replay() == null ? spec.insertCount() : spec.records();
+    return (long) Math.ceil(records / MemoryBudget.nodesPerCopy(settings) * bytes / MIB);
   }
 
   /// Says so if keys have raised the budget of a point, and how to avoid that.
@@ -157,13 +158,10 @@ public final class AutoMemory {
       return notices;
     }
     long budgetBytes = MemoryBudget.bytes(settings);
-    if (budgetBytes == 0) {
-      notices.add("there is no memory budget, so each design has its default memory; none is chosen with an external "
-          + "target, a trace, or more keys than fit in jvm.heapMiB and jvm.directMiB");
-    } else if (nodeBytes(settings) / budgetBytes < ratio / 2) {
+    if (budgetBytes > 0 && nodeBytes(settings) / budgetBytes < ratio / 2) {
       notices.add("the data are only " + Units.number(nodeBytes(settings) / budgetBytes)
           + " times the memory budget, so caches serve many reads"
-          + (budgetBytes == MIN_MIB << 20 ? "; raise --data" : ""));
+          + (budgetBytes == MIN_MIB << 20 && !TraceSettings.isOn(settings) ? "; raise --data" : ""));
     }
     if (showsTimings && settings.text(STORAGE).matches("channel|mapped") && !settings.target().isExternal()) {
       notices.add("reads go through the page cache, so latency and throughput leave out the disk"

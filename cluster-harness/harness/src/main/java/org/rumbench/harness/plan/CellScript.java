@@ -14,14 +14,15 @@ import org.rumbench.workload.WorkloadSpec;
 /// @param records         those that the store begins with
 /// @param load            the steps of the phase `load`
 /// @param warmUp          those of the phase `warmUp`; none without one
-/// @param inFlight        concurrent operations in all steps
+/// @param inFlight        concurrent operations in the phase `load`
+/// @param warmUpInFlight  those in the phase `warmUp`
 /// @param forcesFlushes   whether each step ends with a flush, instead of pausing often for compaction
 /// @param hasIdlePriority whether background threads get idle priority in open loops
 /// @param hasCountedPeak  whether peak space is that of the counted window, because the phases give no result
 /// @param variedSettings  the settings of the method that the point or sweep sets
 public record CellScript(
-    Store store, long records, List<Step> load, List<Step> warmUp, int inFlight, boolean forcesFlushes, Jit jit,
-    boolean hasIdlePriority, boolean hasCountedPeak, List<String> variedSettings) {
+    Store store, long records, List<Step> load, List<Step> warmUp, int inFlight, int warmUpInFlight,
+    boolean forcesFlushes, Jit jit, boolean hasIdlePriority, boolean hasCountedPeak, List<String> variedSettings) {
 
   /// A cell's part in a prepared store.
   ///
@@ -71,13 +72,13 @@ public record CellScript(
 
   /// It with other steps, on a prepared store.
   CellScript on(Store prepared, List<Step> newLoad, List<Step> newWarmUp) {
-    return new CellScript(prepared, records, newLoad, newWarmUp, inFlight, forcesFlushes, jit, hasIdlePriority,
-        hasCountedPeak, variedSettings);
+    return new CellScript(prepared, records, newLoad, newWarmUp, inFlight, warmUpInFlight, forcesFlushes, jit,
+        hasIdlePriority, hasCountedPeak, variedSettings);
   }
 
   public CellScript withIdlePriority(boolean isIdle) {
-    return new CellScript(
-        store, records, load, warmUp, inFlight, forcesFlushes, jit, isIdle, hasCountedPeak, variedSettings);
+    return new CellScript(store, records, load, warmUp, inFlight, warmUpInFlight, forcesFlushes, jit, isIdle,
+        hasCountedPeak, variedSettings);
   }
 
   /// What `run.json` says of it.

@@ -2,6 +2,7 @@ package org.rumbench.harness.plan;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,7 @@ public final class Concurrency {
   /// Derives every number of threads and of operations in flight, for the final phases and the designs of the run.
   static void derive(PointSettings point, List<PhasePlan> phases, List<EngineFactory> designs) {
     deriveThreads(point, phases);
+    deriveCounted(point, phases);
     Configuration settings = point.current();
     for (PhasePlan phase : phases) {
       String key = phase.name() + IN_FLIGHT;
@@ -91,11 +93,25 @@ public final class Concurrency {
     }
   }
 
+  /// Counts bytes at the concurrency of the first closed loop, where that was chosen and changes them.
+  private static void deriveCounted(PointSettings point, List<PhasePlan> phases) {
+    Configuration settings = point.current();
+    if (!changesBytes(settings) || point.isSet(MethodKeys.IN_FLIGHT.name(), Layer.COMMAND_LINE)
+        || new MethodChoice(settings, phases).script().warmUp().isEmpty()) {
+      return;
+    }
+    boolean isChosen = !point.isSet(MethodKeys.IN_FLIGHT.name())
+        && point.assignments().stream().anyMatch(each -> isRival(each.key(), settings, phases));
+    long requests = phases.stream().filter(phase -> isChosen && phase.isClosed(settings))
+        .map(phase -> atOnce(settings, phase)).findFirst().orElse(THREADS.in(settings));
+    point.derive(Rule.COUNTED_CONCURRENCY, MethodKeys.COUNTED_IN_FLIGHT.name(), Math.min(requests, MAX_THREADS));
+  }
+
   /// A read that waits for the device or an external engine must not hold up the event loop, which would also run one
   /// get at a time.
   private static long storageThreads(Configuration settings, List<PhasePlan> phases, List<EngineFactory> designs) {
-    boolean mayWait =
-        AutoMemory.applies(settings) || THREADS.isOn(settings) || designs.stream().anyMatch(EngineFactory::isOutside);
+    boolean mayWait = AutoMemory.applies(settings) || (THREADS.isOn(settings) && hasEffect(settings, phases))
+        || designs.stream().anyMatch(EngineFactory::isOutside);
     long least = DeviceSettings.isOn(settings) ? 1 + DEVICE_READ_THREADS
         : mayWait && settings.target().isRealCluster() ? STORAGE_THREADS
         : 0;
@@ -137,10 +153,12 @@ public final class Concurrency {
 
   /// Corrects which of these keys count as set: those whose values differ from an earlier release's behaviour.
   static void correctExplicit(Set<String> keys, ExperimentPlan plan) {
-    if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(THREADS::isOn)) {
-      keys.add(KEY);
-    } else {
-      keys.remove(KEY);
+    for (Key<Long> key : List.of(THREADS, MethodKeys.COUNTED_IN_FLIGHT)) {
+      if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(key::isOn)) {
+        keys.add(key.name());
+      } else {
+        keys.remove(key.name());
+      }
     }
     if (MAX_READ_LANES.in(plan.base()) == EARLIER_READ_LANES) {
       keys.remove(MAX_READ_LANES.name());
@@ -196,28 +214,38 @@ public final class Concurrency {
     return Math.max(1, StoreKeys.STORAGE_THREADS.in(settings) - 1);
   }
 
-  /// Says what became of the workload's `threadcount`; empty without one.
-  static String notice(PlannedPoint point) {
+  /// The requests at once that [#THREADS] or else the workload's `threadcount` asks for; 0 if neither does, or if a
+  /// setting of a higher layer replaces [#THREADS].
+  static long asked(PlannedPoint point) {
     Configuration settings = point.configuration();
-    if (!settings.texts().containsKey(Settings.YCSB_PREFIX + THREAD_COUNT) || TraceSettings.isOn(settings)) {
-      return "";
+    String count = settings.texts().getOrDefault(Settings.YCSB_PREFIX + THREAD_COUNT, "").strip();
+    return point.settings().isSet(KEY) || TraceSettings.isOn(settings) || !count.matches("[0-9]{1,9}")
+        ? THREADS.in(settings)
+        : Long.parseLong(count);
+  }
+
+  /// The requests that a closed loop runs at once. An engine's calls block their thread, but for an fsync.
+  static long atOnce(Configuration settings, PhasePlan phase) {
+    if (!settings.target().isBare()) {
+      return inFlight(settings, phase);
     }
-    Optional<String> overriding = point.assignments().reversed().stream().map(Assignment::key)
-        .filter(key -> key.equals(THREADS.name()) || isRival(key, settings, point.phases())).findFirst();
-    if (overriding.isPresent()) {
-      return THREAD_COUNT + " has no effect: " + overriding.get() + " overrides it";
-    }
-    if (!canRunThreads(settings)) {
-      return THREAD_COUNT + " has no effect: client threads need "
-          + ClientThreadSettings.unmetNeed(settings).orElseThrow();
-    }
-    return THREADS.isOn(settings) && hasEffect(settings, point.phases())
-        ? THREAD_COUNT + "=" + THREADS.in(settings) + " sets the concurrency; --threads overrides it"
-        : THREAD_COUNT + " has no effect: " + (THREADS.isOn(settings) ? "no phase is a closed loop" : "it is 0");
+    boolean overlaps = StoreKeys.isSynced(settings) || ClientThreadSettings.READ_THREADS.isOn(settings);
+    return ClientThreadSettings.COUNT.in(settings) * (overlaps ? inFlight(settings, phase) : 1);
+  }
+
+  /// Such as `16 requests at once`.
+  public static String requests(long count) {
+    return count == 1 ? "one request at a time" : String.format(Locale.ROOT, "%,d requests at once", count);
+  }
+
+  /// Whether concurrent writes share an fsync or a padded block, and so write fewer bytes.
+  static boolean changesBytes(Configuration settings) {
+    return StoreKeys.isSynced(settings) || settings.text("storage").equals("direct");
   }
 
   /// A cluster's open loops have as many requests in flight as arrive.
   static boolean hasEffect(Configuration settings, List<PhasePlan> phases) {
-    return settings.target().isBare() || phases.stream().anyMatch(phase -> phase.isClosed(settings));
+    return settings.target().isBare() || MethodKeys.COUNTED_IN_FLIGHT.isOn(settings)
+        || phases.stream().anyMatch(phase -> phase.isClosed(settings));
   }
 }

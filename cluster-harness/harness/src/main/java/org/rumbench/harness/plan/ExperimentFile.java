@@ -143,6 +143,14 @@ public record ExperimentFile(
     return document.get("optional").texts();
   }
 
+  /// The values of its points and of its sweep, with aliases expanded.
+  Stream<Assignment> varied() {
+    return Stream.concat(sweep.values().stream(), points.stream().map(ExperimentPoint::assignments))
+        .flatMap(List::stream)
+        .flatMap(each -> expanded(Map.of(each.key(), each.text())).entrySet().stream()
+            .map(set -> each.with(set.getKey(), set.getValue())));
+  }
+
   Optional<PhasePlan> phase(String phaseName) {
     return phases.stream().filter(phase -> phase.name().equals(phaseName)).findFirst();
   }

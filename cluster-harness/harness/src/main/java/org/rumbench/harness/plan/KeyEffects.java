@@ -2,7 +2,6 @@ package org.rumbench.harness.plan;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Goal;
-import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.RequestDistribution;
 
 /// Enforces the rule that every value given takes effect on at least one cell, or the plan names its key.
@@ -88,26 +86,11 @@ final class KeyEffects {
       keys.put("the setting engines overrides it", Set.of("designs"));
     }
     keys.forEach((reason, names) -> notices.add(notice(names, reason)));
-    points.stream().flatMap(point -> point.assignments().stream().filter(each -> isRescaled(each, point)))
-        .map(Assignment::key).distinct().forEach(key -> notices.add(
-            key + " is rescaled, because the proportions do not add up to 1; set the others too"));
-    if (points.stream().anyMatch(KeyEffects::replacesKeysOfGivenWorkload)) {
-      notices.add("the experiment sets the key distribution; for that of your workload, add --set "
-          + WorkloadSettings.DISTRIBUTION + "=file");
-    }
     return List.copyOf(notices);
   }
 
   static String notice(Collection<String> keys, String reason) {
     return String.join(", ", keys) + (keys.size() == 1 ? " has" : " have") + " no effect: " + reason;
-  }
-
-  private static boolean replacesKeysOfGivenWorkload(PlannedPoint point) {
-    Map<String, Layer> highest = new HashMap<>();
-    point.assignments().forEach(each -> highest.put(settingOf(each), each.layer()));
-    return highest.get(WorkloadSettings.SPEC) == Layer.COMMAND_LINE
-        && highest.get(WorkloadSettings.DISTRIBUTION) == Layer.SETTINGS
-        && !point.configuration().text(WorkloadSettings.DISTRIBUTION).equals("file");
   }
 
   /// Whether `given` takes the place of `value`, with another effect.
@@ -118,13 +101,6 @@ final class KeyEffects {
     boolean isInOtherUnit = given.key().equals(DataSize.BYTES.name()) != value.key().equals(DataSize.BYTES.name());
     return (sets(given, settingOf(value)) || sets(value, settingOf(given)))
         && (isInOtherUnit || !Setting.isEqual(given.text(), value.text()));
-  }
-
-  /// Whether a proportion that reads as a fraction runs as another one. A value above 1 is evidently a weight.
-  private static boolean isRescaled(Assignment value, PlannedPoint point) {
-    OperationMix mix = point.workload().mix();
-    return point.workload().replay() == null && WorkloadSettings.operationOf(value.key())
-        .filter(type -> mix.of(type) <= 1 && Math.abs(mix.of(type) - mix.shareOf(type)) > 0.005).isPresent();
   }
 
   private static @Nullable String perRun(Assignment value, Settings catalogue, Configuration base) {
@@ -175,6 +151,8 @@ final class KeyEffects {
         .findFirst().map(other -> (value.layer() == Layer.POINT ? "a point's value is " : "") + "overridden by "
             + (other.key().equals(key) || other.key().equals(Settings.sharedKeyOf(key))
                 ? nameOf(other.layer()) : other.key()))
+        .or(() -> point.settings().ruleOf(setting).filter(rule -> rule == Rule.TRACE_PHASES && key.endsWith(".seconds"))
+            .map(rule -> rule.reason))
         .orElse("other settings imply " + setting + "=" + actual);
     if (value.layer() == Layer.SWEEP) {
       throw new UserException(
@@ -196,7 +174,9 @@ final class KeyEffects {
   private static boolean isOverriddenOnPurpose(Assignment value, PlannedPoint point) {
     String setting = settingOf(value);
     boolean isOfWorkloadFile = value.key().startsWith(Settings.YCSB_PREFIX) || setting.equals(WorkloadSettings.RECORDS);
-    if (point.settings().ruleOf(setting).filter(ANNOUNCED::contains).isPresent()) {
+    // A given duration is meant to replace the one that the samples would choose.
+    boolean isOfSamples = setting.equals(PhaseLength.SAMPLES.name());
+    if (point.settings().ruleOf(setting).filter(rule -> isOfSamples || ANNOUNCED.contains(rule)).isPresent()) {
       return true;
     }
     return value.layer().compareTo(Layer.POINT) < 0

@@ -69,6 +69,9 @@ final class KeyMemory {
   /// A tombstone is a key until it is purged. A bare engine's merges keep those to about the number of its records.
   private static Need needOf(Configuration settings, List<PhasePlan> phases, boolean hasDirectory) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
+    if (spec.replay() != null) {
+      return new Need((double) spec.records(), Math.min((double) spec.records(), spec.mix().delete()), hasDirectory);
+    }
     double inserts = operations(settings, phases, OperationType.INSERT);
     double deletes = operations(settings, phases, OperationType.DELETE);
     double purged = settings.target().isBare() && spec.mix().isDeleteOldest()
@@ -130,11 +133,15 @@ final class KeyMemory {
 
   private double directoryBytes(Configuration settings, double segmentBytes) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
-    double recordBytes = spec.loadedBytes() / (double) spec.insertCount();
-    double keyBytes = recordBytes - spec.shape().meanValueBytes();
+    double keyBytes = spec.replay() != null
+        ? spec.replay().trace().summary().keys().mean()
+        : spec.loadedBytes() / (double) spec.insertCount() - spec.shape().meanValueBytes();
+    double recordBytes = keyBytes + spec.shape().meanValueBytes();
     double hintBytes = HINT_BYTES + keyBytes;
     double segmentRecords = Math.max(1, segmentBytes / (MIN_HEADER_BYTES + recordBytes));
-    double buffers = OPEN_SEGMENTS + Math.min(MAX_MERGE_OUTPUTS, Math.ceil(keysPerNode(settings) / segmentRecords));
+    // A trace never pauses for compaction, so a merge may find any of its puts.
+    double merged = keysPerNode(settings) + (spec.replay() == null ? 0 : spec.mix().update());
+    double buffers = OPEN_SEGMENTS + Math.min(MAX_MERGE_OUTPUTS, Math.ceil(merged / segmentRecords));
     // A buffer grows by doubling.
     double bufferBytes = 2.0 * Long.highestOneBit((long) (segmentRecords * hintBytes));
     // Merges gather tombstones in a few segments, whose hints are about as large as they are.

@@ -52,8 +52,10 @@ public final class MethodChoice {
     load.addAll(ageing());
     List<Step> warmUp = warmUp();
     int inFlight = MethodKeys.IN_FLIGHT.in(settings).intValue();
-    return new CellScript(CellScript.Store.OWN, spec.insertCount(), load, warmUp, inFlight, forcesFlushes(settings),
-        jit(), hasIdlePriority, !showsTimings && !warmUp.isEmpty(), variedSettings);
+    int counted = MethodKeys.COUNTED_IN_FLIGHT.in(settings).intValue();
+    return new CellScript(CellScript.Store.OWN, spec.insertCount(), load, warmUp, inFlight,
+        counted > 0 ? counted : inFlight, forcesFlushes(settings), jit(), hasIdlePriority,
+        !showsTimings && !warmUp.isEmpty(), variedSettings);
   }
 
   /// The script of the floor beside cells with the script `measured`. It has no store to precondition. Where it can

@@ -50,12 +50,15 @@ final class MethodKeys {
           + "latency is measured; ends when the compiler is idle, or after half of the phase; 0: never");
   static final Key<Long> IN_FLIGHT =
       Key.positive("load.inFlight", 64, "operations in flight while loading and warming up").atMost(Integer.MAX_VALUE);
+  static final Key<Long> COUNTED_IN_FLIGHT = Key.count("load.countedInFlight", 0,
+      "operations in flight in the amplification phase; unless set, the concurrency that you chose, with fsyncs or "
+          + "storage=direct; 0: load.inFlight").atMost(Integer.MAX_VALUE).with(Key.Trait.SWITCH);
   static final Key<Boolean> REQUESTS_FIRST = Key.bool("requestsFirst", false,
       "background and JIT compiler threads get idle priority in open loops, whose latencies then leave out "
           + "compaction's CPU time; needs an idle machine").with(Key.Trait.SWITCH);
   static final List<Key<?>> SETTINGS =
       List.of(OVERWRITES, PRECONDITIONING, SHARP, AUTO_OVERWRITES, FORCED_FLUSHES, JIT_SECONDS, PREPARED, FIT_WARM_UP,
-          PhaseLength.OVERWRITES, PhaseLength.SAMPLES, PhaseLength.SKIP);
+          PhaseLength.OVERWRITES, PhaseLength.SAMPLES, PhaseLength.SKIP, COUNTED_IN_FLIGHT);
 
   private static final long SHARP_OVERWRITES = 12;
   /// About half a minute for each design, on two cores.

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -63,11 +64,14 @@ final class Planner {
     this.absentDesigns = experiment.optionalDesigns().stream()
         .filter(design -> factories.stream().noneMatch(factory -> factory.name().equals(design))).toList();
     this.typedLaunch = arguments.get(NodeHosts.LAUNCH);
-    this.inFile = validated(experiment.assignments());
+    List<Assignment> written = validated(experiment.assignments());
     this.given = validated(new TreeMap<>(arguments).entrySet().stream()
         .map(each -> new Assignment(
             Settings.keyOf(each.getKey()), each.getValue(), Layer.COMMAND_LINE, "--set " + each.getKey()))
         .toList());
+    Predicate<String> isReplaced =
+        WorkloadSettings.replacedByFile(experiment, Assignment.texts(given).get(WorkloadSettings.SPEC));
+    this.inFile = written.stream().filter(each -> !isReplaced.test(each.key())).toList();
     this.emulatedFor = Emulation.neededBy(inFile, given, factories);
   }
 
@@ -128,7 +132,7 @@ final class Planner {
         unsimulatedDesigns(base).stream().map(design -> design + " is skipped: it cannot be simulated").toList(),
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
         KeyEffects.check(experiment, settings, base, prepared.measured()),
-        prepared.measured().stream().map(Concurrency::notice).filter(each -> !each.isEmpty()).distinct().toList(),
+        Conditions.notices(asked(), prepared.measured()),
         prepared.measured().stream().flatMap(this::inputNotices).distinct().toList(),
         EqualTerms.notices(experiment, factories, prepared.measured()))
         .flatMap(List::stream).toList();
@@ -156,6 +160,13 @@ final class Planner {
     Map<SortedMap<String, String>, SortedMap<String, String>> reasons = new HashMap<>();
     prepared.points().forEach(point -> reasons.put(point.label(), point.settings().reasons()));
     return new ExperimentPlan(experiment, recorded, designs, experiment.phases(), List.copyOf(cells), notices, reasons);
+  }
+
+  /// What the command line and its workload give without the experiment.
+  private PointSettings asked() {
+    PointSettings alone = precedence.merge(given, List.of());
+    WorkloadSettings.deriveMix(alone);
+    return alone;
   }
 
   /// Where a point runs otherwise than its input suggests.

@@ -90,6 +90,10 @@ final class PointSettings {
     return texts;
   }
 
+  boolean isOfWorkloadFile(String key) {
+    return ofWorkloadFile.contains(key);
+  }
+
   /// Whether a key is neither set nor derived.
   boolean isOpen(String key) {
     return !isSet(key) && !rules.containsKey(key);

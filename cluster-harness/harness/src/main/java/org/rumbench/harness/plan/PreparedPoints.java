@@ -239,6 +239,7 @@ final class PreparedPoints {
         "workload.update", "whole-record",
         "workload.absentShare", "0",
         MethodKeys.IN_FLIGHT.name(), "1",
+        MethodKeys.COUNTED_IN_FLIGHT.name(), "0",
         "mappedLog", "false",
         DeviceSettings.KEY, "none",
         NodeDirectories.KEY, "-",

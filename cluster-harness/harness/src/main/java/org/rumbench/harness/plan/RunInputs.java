@@ -31,6 +31,8 @@ public final class RunInputs {
   private static final List<String> FIELDS =
       List.of("version", "build", "experiment", "set", "workloads", "traces", "rates");
   private static final long MAX_BYTES = 16 << 20;
+  /// Each correction of a plan may change what is derived.
+  private static final int MAX_CORRECTIONS = 3;
 
   private final YamlValue root;
 
@@ -130,22 +132,8 @@ public final class RunInputs {
     ExperimentFile file =
         own != null ? own : ExperimentReader.read(local.restoredExperiment(given, recorded), "", _ -> {});
     Map<String, String> set = texts(root.get("set"), (key, text) -> local.restored(key, text, given, recorded));
-    if (!recorded.containsKey(MethodKeys.FORCED_FLUSHES.name())) {
-      set.put(MethodKeys.FORCED_FLUSHES.name(), "true"); // The only method of its release.
-    }
-    LATER_SWITCHES.stream().filter(key -> !recorded.containsKey(key.name()))
-        .forEach(key -> set.putIfAbsent(key.name(), "false"));
-    boolean precedesThreads = !recorded.containsKey(Concurrency.KEY);
-    if (precedesThreads) {
-      set.put(Concurrency.KEY, "0"); // Its release ignored a workload's threadcount.
-    }
-    boolean isOfOneSize =
-        file.sweep().isEmpty() && file.points().isEmpty() && !given.containsKey(DataSize.BYTES.name());
-    if ("true".equals(recorded.get(DataSize.FILL_TREE.name())) && !recorded.containsKey(UndecidedTimings.SKIP.name())
-        && isOfOneSize) {
-      // Its release sized the data without the cache.
-      set.computeIfAbsent(WorkloadSettings.RECORDS, recorded::get);
-    }
+    EarlierRelease earlier = new EarlierRelease(recorded);
+    earlier.addTo(set, file, given);
     set.putAll(given);
     Function<String, WorkloadFiles.Content> reader = spec -> {
       if (spec.equals(given.get(WorkloadSettings.SPEC)) || (own != null && !set.containsKey(WorkloadSettings.SPEC))) {
@@ -155,27 +143,28 @@ public final class RunInputs {
       if (workload.isAbsent()) {
         throw workload.error("is missing; give the file with --set " + WorkloadSettings.SPEC + "=FILE");
       }
+      Map<String, String> properties = texts(workload.get("properties"),
+          (name, text) -> local.restored(Settings.YCSB_PREFIX + name, text, given, recorded));
       return new WorkloadFiles.Content(
-          texts(workload.get("properties"),
-              (name, text) -> local.restored(Settings.YCSB_PREFIX + name, text, given, recorded)),
-          workload.get("notice").text());
+          earlier.properties(properties, file, set.get(WorkloadSettings.SPEC)), workload.get("notice").text());
     };
+    boolean isChanged = own != null || given.keySet().stream()
+        .anyMatch(key -> !key.equals("run.repeats") && !isPlaceOrSecret(local, key, given));
     PlannedRun run = PlannedRun.of(file, set, reader);
-    Map<String, String> earlier = new TreeMap<>(Concurrency.ofEarlierRelease(run.plan()));
-    if (DeviceSettings.hasBurst(run.plan())) {
-      earlier.put(DeviceSettings.BURST.name(), "0"); // In its release, `cloud` was a single queue.
+    for (int pass = 0; pass < MAX_CORRECTIONS; pass++) {
+      Map<String, String> corrections = earlier.corrections(run.plan(), set, isChanged);
+      if (corrections.isEmpty()) {
+        break;
+      }
+      set.putAll(corrections);
+      run = PlannedRun.of(file, set, reader);
     }
-    earlier.keySet().removeIf(key -> recorded.containsKey(key) || set.containsKey(key));
-    if (precedesThreads && !set.containsKey(Settings.SHARED_JVM.name()) && hasUntimedEngines(run.plan())) {
-      earlier.put(Settings.SHARED_JVM.name(), "false"); // Its release ran them alone, and recorded their timings.
-    }
-    set.putAll(earlier);
-    return earlier.isEmpty() ? run : PlannedRun.of(file, set, reader);
+    return run;
   }
 
-  private static boolean hasUntimedEngines(ExperimentPlan plan) {
-    return plan.cells().stream().anyMatch(
-        cell -> cell.configuration().target().isBare() && (!plan.showsTimings() || cell.script().agesForOthers()));
+  private static boolean isPlaceOrSecret(LocalSettings local, String key, Map<String, String> given) {
+    String text = Objects.requireNonNull(given.get(key));
+    return !local.stored(key, text).equals(text);
   }
 
   /// Whether a run has the stored experiment, workloads and traces, apart from paths, hosts and secrets.

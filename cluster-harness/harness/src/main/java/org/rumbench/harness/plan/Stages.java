@@ -21,7 +21,9 @@ final class Stages {
     this.experiment = experiment;
     this.catalogue = catalogue;
     this.traces = new TraceSettings(experiment.path());
-    this.hasExternalPoint = hasExternalPoint(experiment);
+    this.hasExternalPoint = Stream.concat(experiment.assignments().stream(), experiment.varied())
+        .flatMap(each -> Stream.ofNullable(experiment.expanded(Map.of(each.key(), each.text())).get(Settings.TARGET)))
+        .anyMatch(target -> TargetKind.of(target.strip().toLowerCase(Locale.ROOT)).isExternal());
   }
 
   /// Derives the settings of a point, and returns those of the `listed` phases that run. `designs` are those of the
@@ -100,14 +102,6 @@ final class Stages {
 
   private static List<PhasePlan> running(Configuration settings, List<PhasePlan> listed) {
     return PhaseLength.withoutSkipped(settings, PlanExtension.withoutOmitted(settings, listed));
-  }
-
-  private static boolean hasExternalPoint(ExperimentFile experiment) {
-    return Stream.concat(experiment.sweep().values().stream().flatMap(List::stream),
-            Stream.concat(experiment.assignments().stream(),
-                experiment.points().stream().flatMap(point -> point.assignments().stream())))
-        .flatMap(each -> Stream.ofNullable(experiment.expanded(Map.of(each.key(), each.text())).get(Settings.TARGET)))
-        .anyMatch(target -> TargetKind.of(target.strip().toLowerCase(Locale.ROOT)).isExternal());
   }
 
   boolean showsTimings(PointSettings point) {

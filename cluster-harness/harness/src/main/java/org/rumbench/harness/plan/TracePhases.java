@@ -114,6 +114,9 @@ final class TracePhases {
       }
       position += count;
     }
+    if (position < replay.trace().summary().operations()) {
+      notices.add(point.phases().getLast().name() + ".operations ends the trace early");
+    }
     return notices;
   }
 

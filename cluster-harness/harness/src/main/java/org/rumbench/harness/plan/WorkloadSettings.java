@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.workload.OperationMix;
@@ -41,6 +44,9 @@ final class WorkloadSettings {
   private static final String INSERT_COUNT = Settings.YCSB_PREFIX + "insertcount";
   /// They load a part of the records, and hold only with the workload file's own count.
   static final Set<String> PARTIAL_LOAD = Set.of(INSERT_START, INSERT_COUNT);
+
+  /// The experiment's size and its key distribution apply to any workload.
+  private static final Pattern OF_EXPERIMENT = Pattern.compile(".*\\.(recordcount|hotspot\\w+|exponential\\.\\w+)");
 
   private final Function<String, WorkloadFiles.Content> reader;
   private final Map<String, WorkloadFiles.Content> files = new HashMap<>();
@@ -78,6 +84,14 @@ final class WorkloadSettings {
     }
     content.keySet().removeIf(key -> point.isSet(key, above));
     return content;
+  }
+
+  /// Whether a workload file of the command line replaces a fixed setting of the experiment, even if it leaves that
+  /// property at YCSB's default. An experiment that varies a property keeps the others, on which its points rely.
+  static Predicate<String> replacedByFile(ExperimentFile experiment, @Nullable String givenSpec) {
+    boolean replaces = givenSpec != null && !WorkloadFiles.isBuiltIn(givenSpec)
+        && experiment.varied().noneMatch(each -> each.key().startsWith(Settings.YCSB_PREFIX));
+    return key -> replaces && key.startsWith(Settings.YCSB_PREFIX) && !OF_EXPERIMENT.matcher(key).matches();
   }
 
   /// Looks for a relative path in the working directory, then beside the experiment.

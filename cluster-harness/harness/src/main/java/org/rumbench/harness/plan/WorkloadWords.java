@@ -9,6 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.result.Goal;
 import org.rumbench.workload.OperationMix;
@@ -32,6 +34,22 @@ public final class WorkloadWords {
       case EXPONENTIAL -> "exponentially more recent keys";
       case SEQUENTIAL -> "sequential keys";
     };
+  }
+
+  /// Such as `95 % read, 5 % update`.
+  public static String mix(OperationMix mix) {
+    return percentages(mix::shareOf);
+  }
+
+  static String percentages(ToDoubleFunction<OperationType> share) {
+    return Stream.of(OperationType.values()).filter(type -> share.applyAsDouble(type) > 0)
+        .map(type -> percent(share.applyAsDouble(type)) + " " + PhaseWork.nameOf(type))
+        .collect(Collectors.joining(", "));
+  }
+
+  /// With at most two decimals.
+  public static String percent(double share) {
+    return String.format(Locale.ROOT, "%.2f", 100 * share).replaceFirst("\\.?0+$", "") + " %";
   }
 
   private static String number(double value) {

@@ -1,5 +1,7 @@
 package org.rumbench.harness.run;
 
+import static org.rumbench.harness.plan.Concurrency.requests;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,9 +58,5 @@ final class ConcurrencyText {
     String waiting = String.format(Locale.ROOT, ", and up to %,d writes that wait for an fsync", clients * inFlight);
     return requests(clients) + (clients == 1 ? ", on one thread" : ", on " + clients + " threads")
         + (overlapsFsyncs ? waiting : "");
-  }
-
-  private static String requests(long count) {
-    return count == 1 ? "one request at a time" : String.format(Locale.ROOT, "%,d requests at once", count);
   }
 }

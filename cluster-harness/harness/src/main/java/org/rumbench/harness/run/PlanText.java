@@ -1,5 +1,8 @@
 package org.rumbench.harness.run;
 
+import static org.rumbench.harness.plan.WorkloadWords.mix;
+import static org.rumbench.harness.plan.WorkloadWords.percent;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,7 +46,6 @@ import org.rumbench.harness.plan.MethodChoice;
 import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
@@ -58,11 +60,10 @@ import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.plan.WorkloadWords;
+import org.rumbench.result.Phase;
 import org.rumbench.result.Steadiness;
 import org.rumbench.result.StoreRole;
 import org.rumbench.result.VariantCells;
-import org.rumbench.workload.OperationMix;
-import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
 
@@ -270,11 +271,6 @@ public final class PlanText {
         .collect(Collectors.joining(" "));
   }
 
-  private static String mix(OperationMix mix) {
-    return Stream.of(OperationType.values()).filter(type -> mix.of(type) > 0)
-        .map(type -> percent(mix.shareOf(type)) + " " + PhaseWork.nameOf(type)).collect(Collectors.joining(", "));
-  }
-
   private static String workload(Configuration configuration) {
     WorkloadSpec spec = ExperimentPlan.workload(configuration);
     String absent = spec.absentShare() == 0 ? "" : ", " + percent(spec.absentShare()) + " of the reads for absent keys";
@@ -349,7 +345,8 @@ public final class PlanText {
     return operations == 0 ? "" : String.format(Locale.ROOT, "%,d operations, the same for every design", operations)
         + (uncounted == 0 ? "" : ", after " + counted(uncounted, "uncounted overwrite"))
         + (uncounted == 0 && script.load().size() == 1 ? ", on a fresh store" : "")
-        + (script.forcesFlushes() ? ", with forced flushes" : "");
+        + (script.forcesFlushes() ? ", with forced flushes" : "")
+        + (script.warmUpInFlight() == script.inFlight() ? "" : ", " + Concurrency.requests(script.warmUpInFlight()));
   }
 
   private static String phases(PlannedCell cell) {
@@ -417,7 +414,8 @@ public final class PlanText {
       if (spec.replay() == null && spec.insertCount() < spec.records()) {
         notices.add("reads include records that are not loaded, and return not found");
       }
-      notices.add(spec.notice(cell.phases().getLast().name(), used));
+      boolean hasRun = cell.phases().stream().anyMatch(phase -> phase.name().equals(Phase.RUN));
+      notices.add(spec.notice(hasRun ? Phase.RUN : cell.phases().getLast().name(), used));
       notices.add(EmptyStore.notice(cell, spec));
       notices.add(ClientThreadSettings.notice(cell));
       notices.add(NodeHosts.notice(cell.configuration()));
@@ -449,10 +447,5 @@ public final class PlanText {
 
   private static String counted(long count, String word) {
     return String.format(Locale.ROOT, "%,d %s%s", count, word, count == 1 ? "" : "s");
-  }
-
-  private static String percent(double share) {
-    String text = String.format(Locale.ROOT, "%.2f", 100 * share);
-    return text.replaceFirst("\\.?0+$", "") + " %";
   }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.rumbench.analysis.Units;
-import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
@@ -18,7 +17,6 @@ import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.MethodChoice;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.result.BlockInterval;
 import org.rumbench.storage.sim.Device;
 import org.rumbench.storage.sim.DeviceModel;
@@ -101,9 +99,9 @@ final class DiskLadder {
   private double baseRate() {
     double recordBytes = spec.loadedBytes() / (double) spec.insertCount();
     double rows = (spec.minScanLength() + (double) spec.maxScanLength()) / 2;
-    ClusterConfig.Quorums quorums = StoreSettings.cluster(settings).quorums();
     double writingNodeShare = 1 / MemoryBudget.nodesPerCopy(settings);
-    double readingNodeShare = writingNodeShare * quorums.readQuorum() / quorums.replicas();
+    double readingNodeShare =
+        writingNodeShare * settings.doubleOf("cluster.readQuorum") / settings.doubleOf("cluster.replicas");
     double reads = readingNodeShare
         * (share(OperationType.READ) + share(OperationType.READ_MODIFY_WRITE) + share(OperationType.SCAN));
     double bytes = reads * (recordBytes + Device.PAGE_BYTES)

@@ -53,7 +53,7 @@ class WorkloadCommandTest {
       --workload b --data 200MB                                        | memory: 38 MiB per node
       --workload b --data 200MB --nodes 5                              | 200 MB per node
       --workload d --zipf 0.8                                          | cost under D with Zipf 0.8 keys
-      compaction-rate --workload b                                     | the experiment sets the key distribution
+      compaction-rate --workload b                                     | but the run has uniform keys
       --nodes 5 --replicas 5                                           | R=2 and W=2 do not overlap in 5 replicas
       --read-quorum 1                                                  | for majorities, set both to 2
       --data 20MB                                                      | ; 20 MB with keys

@@ -92,9 +92,8 @@ final class ConcurrencyTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      workload.spec=t16                 | ''              | threadcount=16 sets the concurrency; --threads overrides it
-      workload.spec=t16 max.inFlight=8  | ''              | threadcount has no effect: max.inFlight overrides it
-      workload.spec=t16                 | threads=2       | threadcount has no effect: threads overrides it
+      workload.spec=t16 max.inFlight=8  | ''              | concurrency: asked for 16 requests at once, but the run \
+      has 8 requests at once in phase max; for that, give --threads 16
       max.arrival=poisson max.rate=9 run.rate=9 | threads=2 | threads has no effect: no phase is a closed loop
       """)
   void thePlanSaysWhichSettingApplies(String file, String given, String notice) throws IOException {

@@ -156,7 +156,8 @@ class KeyEffectsTest {
     String key = "workload.ycsb.readproportion";
 
     assertThat(plans.of(leveled("sweep: {" + key + ": [0.1, 0.9]}")).notices())
-        .singleElement().asString().startsWith(key + " is rescaled");
+        .hasSize(2).first().asString()
+        .isEqualTo("operation mix: asked for 10 % read, 50 % update, but the run has 16.67 % read, 83.33 % update");
     assertThat(plans.of(leveled("settings: {" + key + ": 0.9, workload.ycsb.updateproportion: 0.1}")).notices())
         .isEmpty();
     assertThat(plans.of(leveled("name: x"), key + "=0.9").notices()).isEmpty();

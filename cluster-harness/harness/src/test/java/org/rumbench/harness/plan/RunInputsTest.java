@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,38 @@ class RunInputsTest {
     assertThat(streamHash(old)).isEqualTo("aee099a62cbbc3db").isNotEqualTo(streamHash(fresh));
     assertThat(streamHash(stored(old).plan(old.plan().base().texts(), Map.of(), null))).isEqualTo(streamHash(old));
     assertThat(ExplicitKeys.of(old.plan(), old.given())).doesNotContain(WorkloadSettings.LOADED_FIRST.name());
+  }
+
+  /// Plans a run again as one of the release before the conditions were checked, which recorded `differences`.
+  private Configuration ofEarlierRelease(PlannedRun fresh, Map<String, String> differences) throws IOException {
+    Map<String, String> recorded = new TreeMap<>(fresh.plan().base().texts());
+    recorded.remove(MethodKeys.COUNTED_IN_FLIGHT.name());
+    recorded.putAll(differences);
+    Map<String, String> places = new TreeMap<>(fresh.given());
+    places.keySet().retainAll(List.of(TraceSettings.KEY));
+    return stored(fresh).plan(recorded, places, null).plan().cells().getFirst().configuration();
+  }
+
+  @Test
+  void aRunFromBeforeTheConditionsKeepsWhatItRan() throws IOException {
+    PlannedRun synced = planned(SMALL, Map.of("threads", "1", "durability", "synced"));
+    assertThat(MethodKeys.COUNTED_IN_FLIGHT.in(synced.plan().base())).isOne();
+    assertThat(MethodKeys.COUNTED_IN_FLIGHT.in(ofEarlierRelease(synced, Map.of()))).isZero();
+
+    PlannedRun emulated = planned(SMALL, Map.of("threads", "1", "target", "engine", "device", "cloud"));
+    assertThat(ofEarlierRelease(emulated, Map.of("readThreads", "16")).texts())
+        .containsEntry("readThreads", "16").containsEntry("max.inFlight", "1");
+
+    Path trace = TestTraces.write(directory.resolve("trace"), 1, 0);
+    PlannedRun replay = planned(SMALL, Map.of(TraceSettings.KEY, trace.toString(), AutoMemory.KEY, "5"));
+    assertThat(ofEarlierRelease(replay, Map.of(MemoryBudget.KEY, "0", "cluster.storageThreads", "0")).texts())
+        .containsEntry(MemoryBudget.KEY, "0").containsEntry("storage", "channel");
+
+    Path file = Files.writeString(directory.resolve("plain"), "recordcount=2000\n");
+    PlannedRun sized =
+        planned(SMALL + "settings: {workload.ycsb.fieldlength: 7}", Map.of(WorkloadSettings.SPEC, file.toString()));
+    assertThat(ExperimentPlan.workload(sized.plan().base()).shape().meanValueBytes()).isEqualTo(1_000);
+    assertThat(ExperimentPlan.workload(ofEarlierRelease(sized, Map.of())).shape().meanValueBytes()).isEqualTo(70);
   }
 
   private static String streamHash(PlannedRun run) {

@@ -52,7 +52,7 @@ class TraceSettingsTest {
   @Test
   void phasesDivideTheTrace() throws IOException {
     ExperimentPlan plan = plans.of(Plans.leveled("settings: {workload.spec: b}, phases: [max, {name: a, seconds: 3}, b]"),
-        TRACE, "max.operations=100", "workload.records=5", "workload.traceSpeed=2");
+        TRACE, "max.operations=100", "workload.records=5", "workload.traceSpeed=2", "a.seconds=3");
     assertThat(plan.base().texts()).containsEntry("a.operations", "150").containsEntry("b.operations", "151")
         .containsEntry("a.seconds", "3").containsEntry("b.seconds", Long.toString(TraceSettings.UNLIMITED_SECONDS));
     assertThat(plan.notices()).containsExactly("workload.records has no effect: a trace is replayed",
@@ -60,6 +60,17 @@ class TraceSettingsTest {
         "each phase replays another part of the trace, so their results come from different requests; "
             + "the experiment replay has one phase",
         "a.seconds may end the trace early");
+  }
+
+  @Test
+  void onlyADurationThatWasChosenForATraceCutsIt() throws IOException {
+    String phases = "phases: [{name: max, seconds: 3}]";
+    ExperimentPlan other = plans.of(Plans.leveled(phases), TRACE);
+    ExperimentPlan own = plans.of(Plans.leveled(phases + ", settings: {workload.trace: timed}"));
+
+    assertThat(other.base().longOf("max.seconds")).isEqualTo(TraceSettings.UNLIMITED_SECONDS);
+    assertThat(other.notices()).containsExactly("max.seconds has no effect: the phases replay the whole trace");
+    assertThat(own.notices()).containsExactly("max.seconds may end the trace early");
   }
 
   @Test

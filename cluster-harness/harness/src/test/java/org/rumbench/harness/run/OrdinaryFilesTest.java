@@ -149,7 +149,7 @@ class OrdinaryFilesTest {
   @Test
   void whatHasNoEffectIsNamedWithTheSettingThatDoesIt() throws IOException {
     assertThat(planOf(WORKLOAD + "threadcount=10\ntarget=500\nmaxexecutiontime=60\noperationcount=9\ntable=t\n"))
-        .anyMatch(line -> line.startsWith("notice: threadcount"))
+        .anyMatch(line -> line.startsWith("concurrency: 10 requests at once"))
         .endsWith("notice: maxexecutiontime, operationcount, target have no effect here; use run.seconds for "
             + "maxexecutiontime, run.operations for operationcount, run.rate for target");
     assertThat(planOf(WORKLOAD + "exportfile=C:\\users\\anna\\ycsb.txt\n")).endsWith("notice: exportfile has no effect here");

@@ -63,7 +63,7 @@ class QuickstartMemoryTest {
   void thePlanSaysWhenTheDataAreSmallOrThereIsNoBudget() {
     assertThat(PlanText.lines(plan("workload.records=2000"))).anyMatch(line -> line.contains("data are only 0.4"));
     assertThat(PlanText.lines(plan("workload.records=9000000 jvm.heapMiB=768")))
-        .anyMatch(line -> line.contains("no memory budget"));
+        .anyMatch(line -> line.contains("the run has each design's default memory"));
     assertThat(PlanText.lines(plan("floor=true"))).noneMatch(line -> line.matches("notice: .*budget.*"));
   }
 

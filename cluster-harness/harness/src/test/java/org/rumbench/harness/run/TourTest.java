@@ -26,7 +26,7 @@ class TourTest {
     String text = terminal.toString(StandardCharsets.UTF_8);
     assertThat(status).as(text).isZero();
     assertThat(text.substring(text.indexOf("\n\n", text.indexOf("[2/2]"))))
-        .contains("write amp", "read amp", "space amp")
+        .containsPattern("write +file reads +space\\s+amplification +per get +amplification")
         .contains("leaves out the cluster", "./rumbench run quickstart", "results show")
         .satisfies(summary -> assertThat(summary.lines()).hasSizeLessThan(30));
     assertThat(text).contains("\n      amplification ").doesNotContain("warmUp", "_r1", "cells", "turns");

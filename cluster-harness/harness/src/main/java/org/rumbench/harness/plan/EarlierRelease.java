@@ -1,0 +1,94 @@
+package org.rumbench.harness.plan;
+
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The settings with which a rerun keeps what a record of an earlier release ran.
+///
+/// @param recorded its configuration in `run.json`
+record EarlierRelease(Map<String, String> recorded) {
+  /// What a release without [Conditions] may have derived otherwise.
+  private static final Pattern REDERIVED = Pattern.compile(
+      "readThreads|cluster\\.storageThreads|memory\\.(budget|sizes)MiB|workload\\.ycsb\\.insert(start|count)"
+          + "|(?!load\\.)[^.]+\\.(seconds|inFlight)");
+
+  /// Adds to the `--set` arguments what is known before planning.
+  void addTo(Map<String, String> set, ExperimentFile file, Map<String, String> given) {
+    if (lacks(MethodKeys.FORCED_FLUSHES)) {
+      set.put(MethodKeys.FORCED_FLUSHES.name(), "true"); // The only method of its release.
+    }
+    RunInputs.LATER_SWITCHES.stream().filter(this::lacks).forEach(key -> set.putIfAbsent(key.name(), "false"));
+    if (lacks(Concurrency.THREADS)) {
+      set.put(Concurrency.KEY, "0"); // Its release ignored a workload's threadcount.
+    }
+    boolean isOfOneSize = hasOnePoint(file) && !given.containsKey(DataSize.BYTES.name());
+    if ("true".equals(recorded.get(DataSize.FILL_TREE.name())) && lacks(UndecidedTimings.SKIP) && isOfOneSize) {
+      // Its release sized the data without the cache.
+      set.computeIfAbsent(WorkloadSettings.RECORDS, recorded::get);
+    }
+    if (precedesConditions() && recorded.containsKey(TraceSettings.DIGEST)
+        && !Key.isOff(recorded.getOrDefault(AutoMemory.KEY, "0"))) {
+      set.put(AutoMemory.KEY, "0"); // Its release chose no budget for a trace.
+    }
+  }
+
+  /// The properties of a stored workload file. If the command line named it, an earlier release
+  /// took the missing ones from the experiment.
+  Map<String, String> properties(Map<String, String> stored, ExperimentFile file, @Nullable String givenSpec) {
+    SortedMap<String, String> fixed = new TreeMap<>(file.expanded(file.settings()));
+    fixed.keySet().removeIf(WorkloadSettings.replacedByFile(file, precedesConditions() ? givenSpec : null).negate());
+    Map<String, String> all = new Configuration(fixed).under(Settings.YCSB_PREFIX);
+    all.putAll(stored);
+    return all;
+  }
+
+  /// The further arguments for what `plan` would do otherwise. `isChanged` if the user changes the run, so that derived
+  /// values may differ.
+  Map<String, String> corrections(ExperimentPlan plan, Map<String, String> set, boolean isChanged) {
+    Map<String, String> earlier = new TreeMap<>(Concurrency.ofEarlierRelease(plan));
+    if (DeviceSettings.hasBurst(plan)) {
+      earlier.put(DeviceSettings.BURST.name(), "0"); // In its release, `cloud` was a single queue.
+    }
+    if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(MethodKeys.COUNTED_IN_FLIGHT::isOn)) {
+      earlier.put(MethodKeys.COUNTED_IN_FLIGHT.name(), "0");
+    }
+    earlier.keySet().removeAll(recorded.keySet());
+    if (lacks(Concurrency.THREADS) && hasUntimedEngines(plan)) {
+      earlier.put(Settings.SHARED_JVM.name(), "false"); // Its release ran them alone, and recorded their timings.
+    }
+    earlier.keySet().removeAll(set.keySet());
+    return earlier.isEmpty() && !isChanged && precedesConditions() ? rederived(plan) : earlier;
+  }
+
+  /// Only a run with one point has recorded all its values. A trace without timings is replayed whole in any case.
+  private Map<String, String> rederived(ExperimentPlan plan) {
+    Map<String, String> values = new TreeMap<>(recorded);
+    values.entrySet().removeIf(each -> !REDERIVED.matcher(each.getKey()).matches()
+        || each.getValue().equals(plan.base().texts().get(each.getKey())));
+    if (values.containsKey(ClientThreadSettings.READ_THREADS.name())) {
+      values.put(Concurrency.KEY, "0");
+    }
+    boolean isUntimedTrace = TraceSettings.isOn(plan.base()) && !plan.showsTimings();
+    return hasOnePoint(plan.experiment()) && !isUntimedTrace ? values : Map.of();
+  }
+
+  private boolean precedesConditions() {
+    return lacks(MethodKeys.COUNTED_IN_FLIGHT);
+  }
+
+  private boolean lacks(Key<?> key) {
+    return !recorded.containsKey(key.name());
+  }
+
+  private static boolean hasOnePoint(ExperimentFile file) {
+    return file.sweep().isEmpty() && file.points().isEmpty();
+  }
+
+  private static boolean hasUntimedEngines(ExperimentPlan plan) {
+    return plan.cells().stream().anyMatch(
+        cell -> cell.configuration().target().isBare() && (!plan.showsTimings() || cell.script().agesForOthers()));
+  }
+}
