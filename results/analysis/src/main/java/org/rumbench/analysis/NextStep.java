@@ -17,6 +17,8 @@ import org.rumbench.result.RunRecord;
 /// @param settings   those of its options that the run's own command lacks
 public record NextStep(String purpose, String command, String experiment, Map<String, String> settings) {
   private static final String TAIL_LATENCY = "tail-latency";
+  private static final String FIELD_COUNT = "workload.ycsb.fieldcount";
+  private static final String FIELD_LENGTH = "workload.ycsb.fieldlength";
 
   /// Empty if nothing is in doubt, or if no option of the run's command would help.
   public static Optional<NextStep> of(RunRecord run, RunAnswer answer) {
@@ -24,9 +26,10 @@ public record NextStep(String purpose, String command, String experiment, Map<St
       return Optional.empty();
     }
     Optional<NextStep> tails = UndecidedTails.sentence(run, answer.table()).flatMap(_ -> tailLatency(run));
-    // A longer run on this machine would hardly separate the tails either.
+    // A longer run on this machine would hardly separate the tails either. Idle priority would measure other ones.
     List<Warning> warnings = answer.warnings().stream()
-        .filter(each -> tails.isEmpty() || !each.isOfTails())
+        .filter(each -> !each.summary().equals(CpuContention.SUMMARY))
+        .filter(each -> tails.isEmpty() || !each.isOfTimings())
         .sorted(Comparator.comparing(Warning::group)).toList();
     return warnings.stream().flatMap(each -> lifting(run, each, warnings).stream()).findFirst()
         .or(() -> tails)
@@ -69,8 +72,24 @@ public record NextStep(String purpose, String command, String experiment, Map<St
       settings.put("engines", designs);
       command.append(" --engines ").append(designs);
     }
+    ownProperties(configuration).forEach((key, text) -> {
+      settings.put(key, text);
+      command.append(" --set ").append(key).append('=').append(text);
+    });
     return Optional.of(
         new NextStep("to compare the tails on a modelled cloud disk", command.toString(), TAIL_LATENCY, settings));
+  }
+
+  /// The mix, the skew and the record size, where the run has changed those of its workload.
+  private static Map<String, String> ownProperties(Map<String, String> configuration) {
+    Map<String, String> own = new TreeMap<>(configuration);
+    own.entrySet().removeIf(each -> !each.getValue().matches("[0-9.]+")
+        || !each.getKey().matches("workload\\.(zipf|ycsb\\.(field(count|length)|[a-z]+proportion))"));
+    if (own.containsKey(FIELD_COUNT) || own.containsKey(FIELD_LENGTH)) {
+      own.putIfAbsent(FIELD_COUNT, "10");
+      own.putIfAbsent(FIELD_LENGTH, "100");
+    }
+    return own;
   }
 
   /// A metric with pairs that more data may decide.

@@ -127,7 +127,7 @@ public final class RunWarnings {
         .flatMap(entry -> entry.verdicts().stream()
             .filter(pair -> !pair.isCompared() || pair.equals(entry.placing().toBest())))
         .filter(pair -> pair.outcome() == PairVerdict.Outcome.UNDECIDED)
-        .filter(pair -> !pair.isCompared() || !pair.obstacle().equals(RateBounds.OVERLAP));
+        .filter(pair -> !pair.obstacle().equals(RateBounds.OVERLAP));
   }
 
   /// Why a pair is undecided, with the remedy if it needs a longer run.
@@ -162,7 +162,7 @@ public final class RunWarnings {
 
   private static String topic(Metric metric) {
     if (metric.family().has(MetricFamily.Trait.NEEDS_OVERWRITES) && Headlines.title(metric).contains(" amp")) {
-      return "amplification";
+      return Warning.AMPLIFICATION;
     }
     return metric.isLatency() ? Warning.LATENCY : Headlines.noun(metric);
   }

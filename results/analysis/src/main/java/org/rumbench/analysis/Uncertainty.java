@@ -21,7 +21,7 @@ public final class Uncertainty {
         .orElse(estimate));
   }
 
-  /// `±0.03`, rounded up to the last digit of the value, or `(2.90 to 5.80)`; empty without ends.
+  /// `±0.03` if that gives both ends to the last digit of the value, or else `(2.90 to 5.80)`; empty without ends.
   public static String text(Estimate estimate) {
     Double low = estimate.low();
     Double high = estimate.high();
@@ -30,11 +30,11 @@ public final class Uncertainty {
     }
     double value = estimate.median();
     double side = Math.max(high - value, value - low);
-    if (estimate.count() > 1 || side > MAX_SYMMETRIC_SHARE * value) {
-      return "(" + Units.number(low) + " to " + Units.number(high) + ")";
-    }
     int decimals = Math.max(0, 2 - (int) Math.floor(Math.log10(value)));
     double step = Math.pow(10, -decimals);
+    if (estimate.count() > 1 || side > MAX_SYMMETRIC_SHARE * value || 2 * side - (high - low) > step) {
+      return "(" + Units.number(low) + " to " + Units.number(high) + ")";
+    }
     return String.format(Locale.ROOT, "±%,." + decimals + "f", Math.ceil(side / step) * step);
   }
 }

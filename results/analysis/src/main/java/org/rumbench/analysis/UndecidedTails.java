@@ -24,8 +24,8 @@ final class UndecidedTails {
       return Optional.empty();
     }
     return Optional.of(CpuContention.sentences(run, table.metrics()).isEmpty()
-        ? "This run cannot rank the tails: they vary more on this machine than between the designs."
-        : "This machine cannot rank the tails: on its " + run.provenance().cores()
+        ? "This run cannot rank the tails: they vary more within it than between the designs."
+        : "This run cannot rank the tails: on this machine's " + run.provenance().cores()
             + " cores, many slow requests wait for a CPU.");
   }
 }

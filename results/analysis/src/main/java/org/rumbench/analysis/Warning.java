@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 /// @param remedy  what would lift it
 /// @param detail  a sentence with the cause, and the metrics and designs that it affects
 public record Warning(Group group, String summary, Remedy remedy, String detail) {
-  /// The summary of what a run is too short for, if that is any latency.
+  /// Summaries of what a run is too short for.
   static final String LATENCY = "latency";
+  static final String AMPLIFICATION = "amplification";
 
   /// In the order of display.
   public enum Group {
@@ -32,9 +33,9 @@ public record Warning(Group group, String summary, Remedy remedy, String detail)
       this.separator = separator;
     }
 
-    /// What a run without a warning of this summary achieves.
+    /// What a step against a warning of this summary is for.
     String purpose(String summary) {
-      return this == TOO_SHORT ? "to measure " + summary + " for long enough" : "to remove the warning's cause";
+      return "to address '" + title + summary + "'";
     }
   }
 
@@ -43,9 +44,9 @@ public record Warning(Group group, String summary, Remedy remedy, String detail)
     this(group, summary, remedy, summary + ".");
   }
 
-  /// Whether it only says that the run is too short, or the machine too small, for the latencies.
-  boolean isOfTails() {
-    return (group == Group.TOO_SHORT && summary.equals(LATENCY)) || summary.equals(CpuContention.SUMMARY);
+  /// Whether it only says that the run is too short for its timings.
+  boolean isOfTimings() {
+    return group == Group.TOO_SHORT && !summary.equals(AMPLIFICATION);
   }
 
   /// All in one line, for the first screen: `Noisy machine: other load. Run too short for latency.`

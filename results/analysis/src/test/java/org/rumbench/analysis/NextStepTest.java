@@ -37,6 +37,11 @@ final class NextStepTest {
     return ChangedRuns.cells(tied, cell -> cell.design().equals("bitcask") ? cell.withMarks(List.of(marks)) : cell);
   }
 
+  /// A workload file has no step to `tail-latency`.
+  private static RunRecord ofFile(Mark mark) {
+    return ChangedRuns.settings(with(mark), Map.of("workload.spec", "mine"), COMMAND);
+  }
+
   private static Optional<String> command(RunRecord run) {
     return NextStep.of(run, RunAnswer.of(run, List.of())).map(NextStep::command);
   }
@@ -48,16 +53,25 @@ final class NextStepTest {
     assertThat(answer.details()).containsOnlyOnce("cannot rank the tails");
     assertThat(Warning.line(answer.warnings())).doesNotContain("throughput");
     assertThat(command(tied)).hasValue("./rumbench run tail-latency --workload b --engines leveled,bitcask");
+    assertThat(command(with(new Mark(MarkKind.COLD_JVM, "cold").inPhase(Phase.MAX)))).isEqualTo(command(tied));
+  }
+
+  @Test
+  void theStepToTailLatencyKeepsTheSkewAndTheRecordSize() {
+    Map<String, String> own = Map.of("workload.spec", "a", "workload.zipf", "1.2", "workload.ycsb.fieldlength", "30");
+
+    assertThat(command(ChangedRuns.settings(tied, own, COMMAND)).orElseThrow())
+        .endsWith("--set workload.ycsb.fieldcount=10 --set workload.ycsb.fieldlength=30 --set workload.zipf=1.2");
   }
 
   @Test
   void theRemedyIsAFieldOfTheMarkAndNotItsWords() {
     Mark cold = new Mark(MarkKind.COLD_JVM, "set workload.records=7").inPhase(Phase.MAX);
 
-    assertThat(command(with(cold.withRemedy("jvm.jitWarmUpSeconds", 60))))
+    assertThat(command(ofFile(cold.withRemedy("jvm.jitWarmUpSeconds", 60))))
         .hasValue(COMMAND + " --set jvm.jitWarmUpSeconds=60");
-    assertThat(command(with(cold)).orElseThrow()).startsWith(COMMAND + " --set max.seconds=");
-    assertThat(command(with(cold.withRemedy("a; rm", 1))).orElseThrow()).doesNotContain("rm");
+    assertThat(command(ofFile(cold)).orElseThrow()).startsWith(COMMAND + " --set max.seconds=");
+    assertThat(command(ofFile(cold.withRemedy("a; rm", 1))).orElseThrow()).doesNotContain("rm");
   }
 
   @Test

@@ -12,6 +12,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.PackedPlugins;
+import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.harness.run.MicroText;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.MarkKind;
@@ -185,10 +186,10 @@ final class ResultsCommand implements Runnable {
     private boolean showsDetails;
 
     private String summary(StoredRun stored) {
+      String next = new ExperimentRun(Home.present(), "", System.out).nextStep(stored).map("\n"::concat).orElse("");
       return showsDetails || CellSummary.of(stored.record()).size() <= MAX_DETAILED_ROWS
-          ? RunText.render(stored)
-          : RunText.firstScreen(stored) + RunText.nextStep(stored, _ -> "").map(step -> "\n" + step).orElse("")
-              + "\n--details shows all tables.\n";
+          ? RunText.render(stored) + next
+          : RunText.firstScreen(stored) + next + "\n--details shows all tables.\n";
     }
 
     @Override

@@ -158,7 +158,7 @@ public final class AutoMemory {
       return notices;
     }
     long budgetBytes = MemoryBudget.bytes(settings);
-    if (budgetBytes > 0 && nodeBytes(settings) / budgetBytes < ratio / 2) {
+    if (budgetBytes > 0 && nodeBytes(settings) > 0 && nodeBytes(settings) / budgetBytes < ratio / 2) {
       notices.add("the data are only " + Units.number(nodeBytes(settings) / budgetBytes)
           + " times the memory budget, so caches serve many reads"
           + (budgetBytes == MIN_MIB << 20 && !TraceSettings.isOn(settings) ? "; raise --data" : ""));

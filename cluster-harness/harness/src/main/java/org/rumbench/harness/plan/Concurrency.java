@@ -214,12 +214,14 @@ public final class Concurrency {
     return Math.max(1, StoreKeys.STORAGE_THREADS.in(settings) - 1);
   }
 
-  /// The requests at once that [#THREADS] or else the workload's `threadcount` asks for; 0 if neither does, or if a
-  /// setting of a higher layer replaces [#THREADS].
+  /// The requests at once that [#THREADS] or else the workload's `threadcount` asks for; 0 if neither does, or if the
+  /// command line replaces them by another setting.
   static long asked(PlannedPoint point) {
     Configuration settings = point.configuration();
     String count = settings.texts().getOrDefault(Settings.YCSB_PREFIX + THREAD_COUNT, "").strip();
-    return point.settings().isSet(KEY) || TraceSettings.isOn(settings) || !count.matches("[0-9]{1,9}")
+    boolean isReplaced = point.settings().isSet(KEY) || point.settings().setFrom(Layer.COMMAND_LINE).keySet().stream()
+        .anyMatch(key -> isRival(key, settings, point.phases()));
+    return isReplaced || TraceSettings.isOn(settings) || !count.matches("[0-9]{1,9}")
         ? THREADS.in(settings)
         : Long.parseLong(count);
   }

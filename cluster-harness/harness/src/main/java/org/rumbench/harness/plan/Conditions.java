@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
@@ -26,7 +28,8 @@ final class Conditions {
     MIX("operation mix"),
     KEYS("key distribution"),
     CONCURRENCY("concurrency"),
-    MEMORY("memory");
+    MEMORY("memory"),
+    BUDGET("memory");
 
     private final String title;
 
@@ -56,7 +59,8 @@ final class Conditions {
   }
 
   private static String notice(Asked asked, Set<String> actual) {
-    return asked.aspect.title + ": asked for " + asked.text + ", but the run has "
+    String verb = asked.aspect == Aspect.MEMORY ? ": a comparison needs " : ": asked for ";
+    return asked.aspect.title + verb + asked.text + ", but the run has "
         + String.join(", or ", actual.stream().limit(MAX_LISTED).toList())
         + (actual.size() > MAX_LISTED ? ", or others" : "") + (asked.remedy.isEmpty() ? "" : "; " + asked.remedy);
   }
@@ -70,11 +74,25 @@ final class Conditions {
       String remedy = canRestore ? "for that, give --threads " + threads : "";
       asked.add(new Asked(Aspect.CONCURRENCY, Concurrency.requests(threads), remedy));
     }
-    if (!settings.target().isExternal() && point.designs().size() > 1
-        && (AutoMemory.SETTING.isOn(settings) || TraceSettings.isOn(settings))) {
+    boolean expectsBudget = AutoMemory.SETTING.isOn(point.settings().stated())
+        || (point.designs().size() > 1 && (TraceSettings.isOn(settings) || point.settings().isSet(AutoMemory.KEY)));
+    if (expectsBudget && !settings.target().isExternal()) {
       asked.add(new Asked(Aspect.MEMORY, EQUAL_MEMORY, "set " + MemoryBudget.KEY + ", which must fit in the JVM"));
     }
+    point.designs().forEach(design -> asked.addAll(beyondBudget(point, design)));
     return asked;
+  }
+
+  /// The caches and write buffers that were set for a design, and are larger than its whole budget.
+  private static List<Asked> beyondBudget(PlannedPoint point, String design) {
+    String prefix = Settings.ENGINE_PREFIX + design + ".";
+    EngineOptions options = new EngineOptions(point.configuration().under(prefix));
+    long budgetBytes = MemoryBudget.bytes(point.configuration());
+    return Stream.of("blockCacheBytes", "blobCacheBytes", DataSize.WRITE_BUFFER)
+        .filter(name -> budgetBytes > 0 && point.settings().isSet(prefix + name))
+        .filter(name -> DataSize.bytesOf(options, name) > budgetBytes)
+        .map(name -> new Asked(Aspect.BUDGET, prefix + name + "=" + options.text(name), "raise " + MemoryBudget.KEY))
+        .toList();
   }
 
   /// A built-in workload asks for its mix and its keys. A file also asks for its sizes, YCSB's defaults included.
@@ -91,7 +109,9 @@ final class Conditions {
       remedies.put(Aspect.KEY_SIZE, "workload.keyBytes=0");
     }
     if (alone.isOfWorkloadFile(WorkloadSettings.RECORDS) && !DataSize.BYTES.isOn(alone.current())) {
-      remedies.put(Aspect.RECORDS, WorkloadSettings.RECORDS + "=" + spec.records());
+      remedies.put(Aspect.RECORDS, WorkloadSettings.RECORDS + "=" + spec.records()
+          + WorkloadSettings.PARTIAL_LOAD.stream().filter(alone::isOfWorkloadFile).sorted()
+              .map(key -> " --set " + key + "=" + alone.current().text(key)).collect(Collectors.joining()));
     }
     return remedies.entrySet().stream().map(each -> {
       String key = each.getValue().split("=", -1)[0];
@@ -122,6 +142,7 @@ final class Conditions {
     switch (aspect) {
       case RECORDS, VALUE_SIZE, KEY_SIZE, KEYS -> bySteps.put("", of(aspect, point.workload()));
       case MEMORY -> bySteps.put("", MemoryBudget.bytes(settings) > 0 ? EQUAL_MEMORY : "each design's default memory");
+      case BUDGET -> bySteps.put("", "a budget of " + settings.text(MemoryBudget.KEY) + " MiB");
       case MIX -> {
         bySteps.put("", StudyPlan.ownPhase(settings).map(StudyPlan.OwnPhase::operations)
             .orElse(of(aspect, point.workload())));
@@ -144,12 +165,14 @@ final class Conditions {
 
   private static String of(Aspect aspect, WorkloadSpec spec) {
     return switch (aspect) {
-      case RECORDS -> String.format(Locale.ROOT, "%,d", spec.records());
+      case RECORDS -> String.format(Locale.ROOT, "%,d", spec.insertCount())
+          + (spec.insertCount() == spec.records() ? "" : String.format(Locale.ROOT, " of %,d", spec.records()));
       case VALUE_SIZE -> String.format(Locale.ROOT, "%,d B", spec.shape().meanValueBytes());
       case KEY_SIZE -> spec.keyBytes() == 0 ? "YCSB's keys" : spec.keyBytes() + " B";
       case MIX -> WorkloadWords.mix(spec.mix()) + (spec.hasTtls() ? " with TTLs" : "");
       case KEYS -> WorkloadWords.keys(spec.requests()) + (spec.absentShare() == 0 ? "" : " and absent ones");
-      case CONCURRENCY, MEMORY -> throw new IllegalArgumentException(aspect + " is no condition of a workload");
+      case CONCURRENCY, MEMORY, BUDGET ->
+          throw new IllegalArgumentException(aspect + " is no condition of a workload");
     };
   }
 }

@@ -1,6 +1,7 @@
 package org.rumbench.harness.plan;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -63,16 +64,24 @@ record EarlierRelease(Map<String, String> recorded) {
     return earlier.isEmpty() && !isChanged && precedesConditions() ? rederived(plan) : earlier;
   }
 
-  /// Only a run with one point has recorded all its values. A trace without timings is replayed whole in any case.
+  /// Its record has only the values that all points share. A trace without timings is replayed whole in any case.
   private Map<String, String> rederived(ExperimentPlan plan) {
+    if (TraceSettings.isOn(plan.base()) && !plan.showsTimings()) {
+      return Map.of();
+    }
     Map<String, String> values = new TreeMap<>(recorded);
     values.entrySet().removeIf(each -> !REDERIVED.matcher(each.getKey()).matches()
-        || each.getValue().equals(plan.base().texts().get(each.getKey())));
+        || each.getValue().equals(plan.base().texts().get(each.getKey())) || !isShared(plan, each.getKey()));
+    plan.experiment().varied().forEach(each -> values.remove(each.key()));
     if (values.containsKey(ClientThreadSettings.READ_THREADS.name())) {
       values.put(Concurrency.KEY, "0");
     }
-    boolean isUntimedTrace = TraceSettings.isOn(plan.base()) && !plan.showsTimings();
-    return hasOnePoint(plan.experiment()) && !isUntimedTrace ? values : Map.of();
+    return values;
+  }
+
+  private static boolean isShared(ExperimentPlan plan, String key) {
+    return plan.withoutAgeing().cells().stream()
+        .allMatch(cell -> Objects.equals(cell.configuration().texts().get(key), plan.base().texts().get(key)));
   }
 
   private boolean precedesConditions() {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.AgedStore;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.WorkloadSpec;
@@ -29,8 +30,9 @@ final class MethodKeys {
       "count twelve overwrites for narrow intervals, unless workload.overwrites is set or the workload changes the "
           + "set of records; --what-if turns it on").with(Key.Trait.SWITCH);
   static final Key<Long> AUTO_OVERWRITES = Key.count("workload.autoOverwrites", 0,
-      "count this many overwrites where workload.sharp would count twelve, unless that is on; a large cluster counts "
-          + "only those that make 300,000 writes, but at least three; 0: off").atMost(1_000).with(Key.Trait.SWITCH);
+      "count this many overwrites where workload.sharp would count twelve, unless --set gives that; a large "
+          + "cluster counts only those that make 300,000 writes, but at least three; 0: off")
+      .atMost(1_000).with(Key.Trait.SWITCH);
   /// Counts as an external cluster must, which cannot wait for compaction without a flush.
   static final Key<Boolean> FORCED_FLUSHES = Key.bool("workload.forcedFlushes", false,
       "count amplification with ten forced flushes, and without preconditioning or an interval; on in an experiment "
@@ -86,7 +88,8 @@ final class MethodKeys {
       derived.put(PRECONDITIONING.name(), "0");
     }
     boolean isSharp = point.isSet(SHARP.name()) ? SHARP.in(settings) : Variants.SETTING.in(settings);
-    if ((isSharp || AUTO_OVERWRITES.isOn(settings)) && !hasExternalTarget && gainsFromLength(settings)) {
+    boolean isAuto = AUTO_OVERWRITES.isOn(settings) && !point.isSet(SHARP.name(), Layer.COMMAND_LINE);
+    if ((isSharp || isAuto) && !hasExternalTarget && gainsFromLength(settings)) {
       derived.put(OVERWRITES.name(), Long.toString(isSharp ? SHARP_OVERWRITES : autoOverwrites(settings)));
     }
     if (FIT_WARM_UP.in(settings) && !TraceSettings.isOn(settings)) {

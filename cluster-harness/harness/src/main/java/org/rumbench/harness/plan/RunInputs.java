@@ -149,7 +149,7 @@ public final class RunInputs {
           earlier.properties(properties, file, set.get(WorkloadSettings.SPEC)), workload.get("notice").text());
     };
     boolean isChanged = own != null || given.keySet().stream()
-        .anyMatch(key -> !key.equals("run.repeats") && !isPlaceOrSecret(local, key, given));
+        .anyMatch(key -> !key.matches("run\\.repeats|engines|points") && !isPlaceOrSecret(local, key, given));
     PlannedRun run = PlannedRun.of(file, set, reader);
     for (int pass = 0; pass < MAX_CORRECTIONS; pass++) {
       Map<String, String> corrections = earlier.corrections(run.plan(), set, isChanged);

@@ -50,7 +50,7 @@ final class TracePhases {
         throw new UserException(String.format(Locale.ROOT, "the trace's %,d operations leave none for phase %s; "
             + "lower the other phases' operations, or run the experiment replay", total, name));
       }
-      String arrival = arrival(point, phases.get(i), replay);
+      String arrival = settings.text(name + ".arrival");
       long seconds = point.isSet(name + ".seconds", chosen) || arrival.equals("ramp")
           ? settings.longOf(name + ".seconds")
           : TraceSettings.UNLIMITED_SECONDS;
@@ -58,24 +58,21 @@ final class TracePhases {
         // The margin leaves time for the last response.
         seconds = Math.min(seconds, (long) Math.ceil(replay.seconds(position, count) + 0.01));
       }
-      derived.putAll(Map.of(name + ".arrival", arrival, name + ".operations", Long.toString(count),
-          name + ".seconds", Long.toString(seconds)));
+      derived.putAll(Map.of(name + ".operations", Long.toString(count), name + ".seconds", Long.toString(seconds)));
       position += count;
     }
     return derived;
   }
 
-  /// Without timestamps, recorded arrivals fall back to a closed loop, unless `--set` or a sweep asks for them.
-  private static String arrival(PointSettings point, PhasePlan phase, TraceReplay replay) {
-    Configuration settings = point.current();
-    String key = phase.name() + ".arrival";
-    if (!phase.isRecorded(settings) || replay.trace().summary().hasTimes()) {
-      return settings.text(key);
+  /// Without timestamps, recorded arrivals fall back to a closed loop, unless a point or `--set` asks for them.
+  static void deriveArrivals(PointSettings point, List<PhasePlan> phases) {
+    boolean hasTimes = TraceSettings.replay(point.current()).trace().summary().hasTimes();
+    for (PhasePlan phase : phases.stream().filter(each -> !hasTimes && each.isRecorded(point.current())).toList()) {
+      String key = phase.name() + ".arrival";
+      UserException.require(!point.isSet(key, Layer.POINT),
+          key + " is recorded, but the trace has no timestamps; set closed, or poisson and a rate");
+      point.replace(Rule.TRACE, Map.of(key, "closed"));
     }
-    if (point.isSet(key, Layer.POINT)) {
-      throw new UserException(key + " is recorded, but the trace has no timestamps; set closed, or poisson and a rate");
-    }
-    return "closed";
   }
 
   static void check(Configuration settings, List<PhasePlan> phases) {

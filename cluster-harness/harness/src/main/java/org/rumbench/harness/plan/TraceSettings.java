@@ -103,6 +103,7 @@ public final class TraceSettings {
         WorkloadSettings.RECORDS, Long.toString(trace.summary().preloaded().count()),
         "workload.update", "whole-record", "workload.overwrites", "0"));
     point.replace(Rule.TRACE, derived);
+    TracePhases.deriveArrivals(point, phases);
   }
 
   /// Refuses what a replay cannot do, and recorded arrivals without a trace.

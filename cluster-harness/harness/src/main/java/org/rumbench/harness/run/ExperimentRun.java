@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -319,8 +321,8 @@ public final class ExperimentRun {
     new PreparedDirectory(stored.directory()).find().ifPresent(kept -> terminal.println("prepared stores stay in "
         + kept + " for --resume; ./rumbench leftovers --remove " + stored.directory().toAbsolutePath().getParent()
         + " deletes them"));
-    String next = running.isInterrupted() ? "" : RunText.nextStep(stored, step -> duration(start.planned(), step))
-        .orElse(RunText.wrap(start.plan().experiment().next(), RunText.TABLE_COLUMNS));
+    String next = RunText.wrap(start.plan().experiment().next(), RunText.TABLE_COLUMNS)
+        + (running.isInterrupted() ? "" : RunText.nextStep(stored, step -> duration(start::planned, step)).orElse(""));
     terminal.print(next.isEmpty() ? "" : "\n" + next + "\n");
     terminal.println("results " + stored.directory());
     if (isBrief) {
@@ -331,11 +333,16 @@ public final class ExperimentRun {
     }
   }
 
+  /// The next step after a stored run, if there is one.
+  public Optional<String> nextStep(StoredRun stored) {
+    return RunText.nextStep(stored, step -> duration(() -> RunOrigin.of(stored).plan(home, null, Map.of()), step));
+  }
+
   /// Empty if the step cannot be planned here.
-  private String duration(PlannedRun planned, NextStep step) {
+  private String duration(Supplier<PlannedRun> planned, NextStep step) {
     try {
       ExperimentPlan plan = step.experiment().isEmpty()
-          ? planned.with(step.settings()).plan()
+          ? planned.get().with(step.settings()).plan()
           : PlannedRun.of(step.experiment(), home.experiments(), step.settings()).plan();
       return TimeForecast.of(plan, Batches.onThisMachine(plan));
     } catch (UserException _) {

@@ -43,7 +43,7 @@ public final class RunText {
     RunRecord record = VariantCells.defaults(run.record());
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = WhatIf.answer(run.record(), studies);
-    List<String> parts = new ArrayList<>(answer(run.record(), answer, AnswerText.full(answer.table())));
+    List<String> parts = new ArrayList<>(answer(run.record(), answer, false));
     parts.add(wrapEach(NextStep.alternatives(record, answer).stream()));
     parts.add(wrapEach(Warning.details(answer.warnings()).stream()));
     parts.add(WhatIfText.render(run.record()));
@@ -62,7 +62,7 @@ public final class RunText {
     StoredRun run = Studies.complete(stored);
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = WhatIf.answer(run.record(), studies);
-    List<String> parts = new ArrayList<>(answer(run.record(), answer, AnswerText.brief(answer.table())));
+    List<String> parts = new ArrayList<>(answer(run.record(), answer, true));
     parts.add(wrapEach(Stream.of(Warning.line(answer.warnings()))));
     StudyView answering = answer.study();
     if (answering != null && answer.table().columns().isEmpty()) {
@@ -77,10 +77,11 @@ public final class RunText {
     return paragraphs(parts);
   }
 
-  private static List<String> answer(RunRecord run, RunAnswer answer, String table) {
+  private static List<String> answer(RunRecord run, RunAnswer answer, boolean isBrief) {
     return List.of(
         wrapEach(answer.lines().lines()) + WhatIfText.advisedLines(run) + wrapEach(answer.details().lines()),
-        SuiteMeanTable.render(run, answer.metrics()), table);
+        SuiteMeanTable.render(run, answer.metrics(), isBrief),
+        isBrief ? AnswerText.brief(answer.table()) : AnswerText.full(answer.table()));
   }
 
   /// The next step in two lines, if there is one. `duration` plans it, and may return an empty text.

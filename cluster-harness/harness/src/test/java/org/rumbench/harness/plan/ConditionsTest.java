@@ -1,6 +1,7 @@
 package org.rumbench.harness.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
@@ -30,15 +31,17 @@ class ConditionsTest {
       "cluster.writeQuorum=3", "engines=leveled,wisckey", "whatIf=true", "target=engine", "target=simulated",
       "space.step=1", "memory.autoRatio=4", "memory.dataRatio=3 memory.budgetMiB=8", "workload.fillTree=true",
       "run.overwrites=1", "run.rateShare=0.5", "cluster.level=all", "storage=direct", "workload.fitWarmUp=true",
-      "skipUndecidedTimings=true whatIf=true", "memory.deepTree=true", "max.inFlight=8");
+      "skipUndecidedTimings=true whatIf=true", "memory.deepTree=true", "max.inFlight=8", "ladder.target=10ms");
 
   private final Path file;
   private final Path trace;
+  private final Path untimed;
 
   ConditionsTest(@TempDir Path directory) throws IOException {
     file = Files.writeString(directory.resolve("plain"),
         "recordcount=30000\nreadproportion=0.7\nupdateproportion=0.3\nrequestdistribution=zipfian\n");
     trace = TestTraces.write(directory.resolve("trace"), 1, 0);
+    untimed = TestTraces.write(directory.resolve("untimed"), 0, 0);
   }
 
   private static Map<String, String> given(String arguments) {
@@ -83,7 +86,44 @@ class ConditionsTest {
     assertThat(plan(AdHocExperiment.NAME, "workload.trace=" + trace).cells())
         .allMatch(cell -> MemoryBudget.bytes(cell.configuration()) == 4 << 20);
     assertThat(plan("replay", "memory.autoRatio=0 workload.trace=" + trace).notices())
-        .anyMatch(notice -> notice.startsWith("memory: asked for equal memory"));
+        .anyMatch(notice -> notice.startsWith("memory: a comparison needs equal memory"));
+  }
+
+  @Test
+  void aCacheBeyondTheBudgetIsNamed() {
+    assertThat(plan("replay", "engine.leveled.blockCacheBytes=64m workload.trace=" + trace).notices()).contains(
+        "memory: asked for engine.leveled.blockCacheBytes=64m, but the run has a budget of 4 MiB; "
+            + "raise memory.budgetMiB");
+  }
+
+  @Test
+  void theRemedyForRecordsRestoresAPartialLoad() throws IOException {
+    Files.writeString(file, "recordcount=100000\ninsertcount=5000\n");
+    String notice = plan("tail-latency", "workload.spec=" + file).notices().getFirst();
+    String remedy = notice.substring(notice.indexOf("--set")).replace("--set", "");
+
+    assertThat(notice).startsWith("records: asked for 5,000 of 100,000");
+    assertThat(ExperimentPlan.workload(plan("tail-latency", "workload.spec=" + file + remedy).base()).insertCount())
+        .isEqualTo(5_000);
+  }
+
+  @Test
+  void theCommandLineReplacesAThreadCountWithoutANotice() throws IOException {
+    Files.writeString(file, "recordcount=20000\nthreadcount=12\n");
+
+    assertThat(plan("quickstart", "max.inFlight=4 workload.spec=" + file).notices()).isEmpty();
+  }
+
+  @Test
+  void aLadderSeesThatATraceWithoutTimestampsIsAClosedLoop() {
+    assertThatThrownBy(() -> plan("replay", "threads=4 ladder.target=10ms workload.trace=" + untimed))
+        .isInstanceOf(UserException.class).hasMessageContaining("no open-loop phase");
+  }
+
+  @Test
+  void anImpossibleQuorumIsRefusedBeforeALadderIsFitted() {
+    assertThatThrownBy(() -> plan("tail-latency", "cluster.replicas=2 cluster.writeQuorum=3"))
+        .isInstanceOf(UserException.class).hasMessageContaining("above cluster.replicas");
   }
 
   @Test
@@ -136,7 +176,8 @@ class ConditionsTest {
     for (int attempt = 0; planned < plans; attempt++) {
       assertThat(attempt).as("refusals, -Dseed=" + seed).isLessThan(10 * plans);
       String experiment = experiments.get(random.nextInt(random.nextBoolean() ? 3 : experiments.size()));
-      String arguments = List.of("", "workload.spec=" + file, "workload.trace=" + trace).get(random.nextInt(3));
+      String arguments = List.of("", "workload.spec=" + file, "workload.trace=" + trace, "workload.trace=" + untimed)
+          .get(random.nextInt(4));
       for (int flags = random.nextInt(4); flags > 0; flags--) {
         arguments += " " + FLAGS.get(random.nextInt(FLAGS.size()));
       }

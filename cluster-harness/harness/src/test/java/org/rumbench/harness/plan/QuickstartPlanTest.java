@@ -26,7 +26,7 @@ final class QuickstartPlanTest {
   @ParameterizedTest
   @CsvSource({"quickstart, workload.records, 20000, 6", "quickstart, workload.records, 200000, 3",
       "tour, workload.records, 200000, 6", "quickstart, workload.sharp, true, 12", "tour, workload.overwrites, 4, 4",
-      "quickstart, workload.spec, c, 2"})
+      "quickstart, workload.spec, c, 2", "tour, workload.sharp, false, 3"})
   void onlyALargeClusterCountsFewerThanSixOverwrites(String experiment, String key, String value, double overwrites) {
     assertThat(MethodKeys.OVERWRITES.in(plan(experiment, Map.of(key, value)).base())).isEqualTo(overwrites);
   }

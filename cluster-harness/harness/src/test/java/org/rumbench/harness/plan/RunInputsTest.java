@@ -125,6 +125,10 @@ class RunInputsTest {
     assertThat(ofEarlierRelease(replay, Map.of(MemoryBudget.KEY, "0", "cluster.storageThreads", "0")).texts())
         .containsEntry(MemoryBudget.KEY, "0").containsEntry("storage", "channel");
 
+    PlannedRun swept = planned(SMALL + "settings: {max.seconds: 1}\nsweep: {durability: [none, buffered]}",
+        Map.of(TraceSettings.KEY, trace.toString()));
+    assertThat(ofEarlierRelease(swept, Map.of("max.seconds", "1")).longOf("max.seconds")).isOne();
+
     Path file = Files.writeString(directory.resolve("plain"), "recordcount=2000\n");
     PlannedRun sized =
         planned(SMALL + "settings: {workload.ycsb.fieldlength: 7}", Map.of(WorkloadSettings.SPEC, file.toString()));

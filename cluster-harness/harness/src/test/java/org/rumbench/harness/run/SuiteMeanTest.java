@@ -52,7 +52,8 @@ class SuiteMeanTest {
         assertThat(Objects.requireNonNull(entry.interval()).high() / entry.ratio()).isBetween(1.077, 1.18);
       }
     }
-    assertThat(SuiteMeanTable.render(run, List.of(Metric.MAX_THROUGHPUT))).contains("A, B, C, D and F");
+    assertThat(SuiteMeanTable.render(run, List.of(Metric.MAX_THROUGHPUT), false)).contains("A, B, C, D and F");
+    assertThat(SuiteMeanTable.render(run, List.of(Metric.MAX_THROUGHPUT), true)).doesNotContainPattern("\\d to \\d");
   }
 
   /// In this run, throughput was not steady in B and D.
