@@ -12,6 +12,8 @@ public final class DeviceIo {
   /// Assumed cost of a system call, and speed of its copy to or from the page cache.
   private static final long CALL_NANOS = 1_000;
   private static final long COPIED_BYTES_PER_NANO = 10;
+  /// The real storage makes a longer direct read in calls of this size, one after another.
+  private static final int CALL_BYTES = 128 << 10;
 
   /// Learns when one storage call was waiting for the device to serve other requests.
   @FunctionalInterface
@@ -48,12 +50,19 @@ public final class DeviceIo {
   }
 
   void read(Inode file, long offsetBytes, int lengthBytes, IoPurpose purpose) {
-    if (purpose != IoPurpose.HARNESS) {
-      charge(lengthBytes, purpose);
-      WaitObserver observer = observers.get();
-      runtime.await(
-          resume -> awaitAll(cache.fetch(file, offsetBytes, lengthBytes, purpose).iterator(), observer, resume));
+    if (purpose == IoPurpose.HARNESS) {
+      return;
     }
+    charge(lengthBytes, purpose);
+    WaitObserver observer = observers.get();
+    long endBytes = offsetBytes + lengthBytes;
+    long callStart = offsetBytes;
+    do {
+      long start = callStart;
+      long end = model.isDirectReads() ? Math.min(endBytes, start - start % Device.PAGE_BYTES + CALL_BYTES) : endBytes;
+      runtime.await(resume -> awaitAll(cache.fetch(file, start, end - start, purpose).iterator(), observer, resume));
+      callStart = end;
+    } while (callStart < endBytes);
   }
 
   private void awaitAll(Iterator<Device.Request> requests, @Nullable WaitObserver observer, Runnable resume) {

@@ -17,6 +17,8 @@ final class Inode {
   long dueBytes;
   long issuedBytes;
   long writtenBytes;
+  /// Its length at the latest fsync.
+  long trickledBytes;
   int writesInFlight;
   boolean isRemoved;
 

@@ -17,6 +17,9 @@ import org.rumbench.storage.IoPurpose;
 /// It holds page numbers, not data, and decides only how long calls take. What survives a power cut is up to the crash
 /// wrapper. [DeviceIo] calls it in the order of virtual time.
 public final class SimPageCache {
+  /// With direct reads, the real storage fsyncs a growing file in the background after so many bytes.
+  private static final int TRICKLE_BYTES = 2 << 20;
+
   private final HostModel model;
   private final Device device;
   private final Set<Inode> files = new LinkedHashSet<>();
@@ -138,6 +141,10 @@ public final class SimPageCache {
         long dueBytes = lengthBytes - (lengthBytes - file.dueBytes) % model.writeBackBytes();
         writeBack(file, dueBytes - dueBytes % PAGE_BYTES);
       }
+      if (model.isDirectReads() && lengthBytes - file.trickledBytes > TRICKLE_BYTES) {
+        file.trickledBytes = lengthBytes;
+        writeBack(file, lengthBytes);
+      }
     }
   }
 
@@ -185,6 +192,7 @@ public final class SimPageCache {
   /// Runs `onDone` once the first `lengthBytes` of the file are written and the device has flushed.
   void sync(Inode file, long lengthBytes, Runnable onDone) {
     extend(file, lengthBytes);
+    file.trickledBytes = Math.max(file.trickledBytes, lengthBytes);
     file.syncs.add(new Inode.Sync(lengthBytes, onDone));
     writeBack(file, lengthBytes);
     onProgress(file);

@@ -49,6 +49,19 @@ class DeviceIoTest {
   }
 
   @Test
+  void aLongDirectReadTakesCallsOf128KiBOneAfterAnother() {
+    DeviceModel slow = new DeviceModel(DeviceModel.Cost.LINEAR, 1000 * PAGE, 1000 * PAGE, 1000, 1000, 100 * MILLI, 0);
+    DeviceIo direct = new DeviceIo(runtime, new HostModel(slow, false, 256 * PAGE, true, 128 << 10, 4096, 0.5, 4, 0));
+    StorageFile file =
+        new MemoryMedium(direct, StorageTrace.NONE).open(runtime.environment("direct")).create("f", IoPurpose.FLUSH);
+    start(() -> file.append(buffer, 0, 128 * PAGE));
+    runtime.runUntilIdle();
+
+    assertThat(millis(() -> file.read(0, buffer, 0, 128 * PAGE, IoPurpose.SCAN))).isCloseTo(4 * 132, within(1.0));
+    assertThat(direct.cache().device().reads(IoPurpose.SCAN)).isEqualTo(4);
+  }
+
+  @Test
   void aSecondReaderWaitsForThePageThatIsBeingFetched() {
     start(() -> read(0, 1, IoPurpose.USER_READ));
     runtime.runFor(MILLI / 4);
