@@ -1,16 +1,16 @@
 name: tail-latency
 group: Start here
-question: How much load does each design take within a latency target?
+question: Which load fills each design's disk, and what are its tails below that?
 description: >
-  Three nodes hold eight times their memory, each on its own disk. They are simulated, and the load rises until a design
-  is saturated. With an external design, all run on emulated disks instead, by default only at the common step.
-  Each design runs by default, and with the reads of its background work limited to 40 % of the disk's
-  bandwidth. The common step is the rate at which a typical leveled tree would use two thirds of the disk.
+  Three nodes hold eight times their memory, each on its own disk. They are simulated. The common step is at two thirds
+  of the first design's capacity, and a last step is at 90 % of each design's own. With an external design, all stop
+  after the common step, and run on emulated disks that are ten times slower. Each design runs by default, and with the
+  reads of its background work limited to 40 % of what the disk can move.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: simulated
   emulateIfNeeded: true
-  jvm.jitWarmUpSeconds: 30
+  jvm.jitWarmUpSeconds: 10
   device: cloud
   device.directReads: true
   durability: buffered
@@ -20,8 +20,10 @@ settings:
   workload.ycsb: {fieldcount: 1, fieldlength: 10000}
   ladder: {target: 20ms, percentile: p99, fitDevice: true}
   slowRequests: run
-# The phase run is the common step.
+# The phase run is the common step. The numbered steps run only with ladder.steps=all.
 phases:
+  - {name: probe, arrival: closed}
+  - {name: gauge, rateShare: 0.4}
   - {name: step1, commonShare: 0.5}
   - {name: run, commonShare: 1}
   - {name: step3, commonShare: 1.4}
@@ -30,9 +32,10 @@ phases:
   - {name: step6, commonShare: 4}
   - {name: step7, commonShare: 5.6}
   - {name: step8, commonShare: 8}
+  - {name: own90, rateShare: 0.9}
 points:
   default: {settings: {ladder.backgroundShare: 0}}
   limited: {settings: {ladder.backgroundShare: 0.4}}
 labels:
   limited: rate-limited
-figures: [ladder.max-rate, read-p99, read-p999, write-p99]
+figures: [ladder.disk-load, read-p99, read-p999, write-p99]

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.LoadInterval;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.NextStep;
 import org.rumbench.analysis.Placing;
@@ -33,7 +34,7 @@ final class AnswerSection {
   private static final double MARGIN = 24;
   /// A longer table is folded, below the chart.
   private static final int MAX_OPEN_ROWS = 13;
-  private static final String MAX_RATE = "ladder.max-rate";
+  private static final List<String> RATES = List.of("ladder.max-rate", LoadInterval.KEY);
 
   private record Line(String style, String text, double height) {}
 
@@ -101,7 +102,7 @@ final class AnswerSection {
 
   /// The curves of a ladder do not show its highest rates, so their table stays open.
   private static String belowChart(RunAnswer answer, BarTable table) {
-    boolean isOfRates = !table.isEmpty() && answer.table().columns().getFirst().metric().key().equals(MAX_RATE);
+    boolean isOfRates = !table.isEmpty() && RATES.contains(answer.table().columns().getFirst().metric().key());
     return isOfRates ? table.html() : Page.folded("Ranking, with intervals", table.html());
   }
 

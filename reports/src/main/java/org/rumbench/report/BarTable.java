@@ -45,23 +45,33 @@ record BarTable(View view, AnswerTable table) {
     }
     StringBuilder html = new StringBuilder("<div class=\"scroll\" tabindex=\"0\" role=\"region\" ")
         .append("aria-label=\"Headline metrics\"><table class=\"bars\">\n<thead><tr><th scope=\"col\">design</th>");
-    table.columns().forEach(column -> html.append("<th scope=\"col\">%s<small>%s</small></th>"
-        .formatted(Text.escape(column.name()), Text.escape(unit(column)))));
+    for (Column column : table.columns()) {
+      html.append("<th scope=\"col\">%s<small>%s</small></th>"
+          .formatted(Text.escape(column.name()), Text.escape(unit(column))));
+      if (hasLabels() && column.equals(table.columns().getFirst())) {
+        html.append("<th scope=\"col\">").append(Text.escape(table.labelTitle())).append("</th>");
+      }
+    }
     html.append("</tr></thead>\n<tbody>\n");
     String point = "";
     for (Row row : table.rows()) {
       if (!row.point().equals(point)) {
         point = row.point();
         html.append("<tr class=\"point\"><th colspan=\"%s\">%s</th></tr>\n"
-            .formatted(table.columns().size() + 1, Text.escape(point)));
+            .formatted(table.columns().size() + (hasLabels() ? 2 : 1), Text.escape(point)));
       }
       html.append("<tr><th scope=\"row\">").append(Text.escape(row.name())).append("</th>");
       for (int column = 0; column < row.entries().size(); column++) {
         html.append(cell(row, column));
+        html.append(hasLabels() && column == 0 ? "<td>" + Text.escape(row.label()) + "</td>" : "");
       }
       html.append("</tr>\n");
     }
     return html + "</tbody></table></div>\n" + Page.paragraph("note", caption());
+  }
+
+  private boolean hasLabels() {
+    return !table.labelTitle().isEmpty();
   }
 
   private String cell(Row row, int column) {

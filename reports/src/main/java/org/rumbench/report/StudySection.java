@@ -88,7 +88,7 @@ final class StudySection {
       case StudyView.Frontier frontier -> frontier.title();
       case StudyView.Grid grid -> grid.title();
       case StudyView.Stacks stacks -> stacks.title();
-      case StudyView.Note _, StudyView.Details _, StudyView.Headline _ -> "";
+      case StudyView.Note _, StudyView.Details _, StudyView.Headline _, StudyView.Labels _ -> "";
     };
   }
 
@@ -114,7 +114,7 @@ final class StudySection {
   private static String block(View view, StudyView.Block block, List<Metric> metrics) {
     return switch (block) {
       case StudyView.Note note -> Page.paragraph("note", note.text());
-      case StudyView.Headline _ -> "";
+      case StudyView.Headline _, StudyView.Labels _ -> "";
       case StudyView.Details details -> Page.folded(details.title(), block(view, details.content(), metrics));
       case StudyView.MetricTable table -> table.columns().stream().gather(Gatherers.windowFixed(MOST_COLUMNS))
           .map(columns -> table(table, columns)).collect(Collectors.joining());

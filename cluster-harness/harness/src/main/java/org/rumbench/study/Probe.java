@@ -3,6 +3,7 @@ package org.rumbench.study;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
@@ -21,6 +22,14 @@ public interface Probe {
   /// Whether to skip an open-loop phase at this offered rate, given the phases so far.
   default boolean skipsRate(double operationsPerSecond) {
     return false;
+  }
+
+  /// The offered rate and the duration of an open-loop phase.
+  record Step(double operationsPerSecond, long seconds) {}
+
+  /// An open-loop phase as the study wants it, given the phases so far; empty for the planned one.
+  default Optional<Step> step(String phase, double plannedOperationsPerSecond) {
+    return Optional.empty();
   }
 
   /// Compaction has caught up after a slice of the load or of the warm-up. Preconditioning counts as load.

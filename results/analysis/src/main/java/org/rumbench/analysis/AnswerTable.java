@@ -21,13 +21,16 @@ import org.rumbench.result.RunRecord;
 /// @param rows        by point
 /// @param isOfBaselines whether each design is compared with its baseline, not with all others
 /// @param notes       sentences on how to read the values
-public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBaselines, List<String> notes) {
+/// @param labelTitle  the heading of the rows' labels, which follow the first column; empty without labels
+public record AnswerTable(
+    List<Column> columns, List<Row> rows, boolean isOfBaselines, List<String> notes, String labelTitle) {
   /// The design of the floor's row.
   public static final String FLOOR = "floor";
   /// The note that explains it.
   public static final String FLOOR_NOTE = "The floor is an engine that stores nothing.";
 
-  static final AnswerTable NONE = new AnswerTable(List.of(), List.of(), false, List.of());
+  static final AnswerTable NONE = new AnswerTable(List.of(), List.of(), false, List.of(), "");
+  static final StudyView.Labels NO_LABELS = new StudyView.Labels("", _ -> "");
 
   private static final int MAX_COLUMNS = 8;
   private static final Map<Metric, String> UNITS = Map.of(Metric.ENGINE_WRITE, "per client byte",
@@ -42,7 +45,7 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
   ///
   /// @param point  groups the rows of several designs in a sweep; else empty
   /// @param name   the design, or the point of a single design
-  public record Row(String point, String name, String design, List<Entry> entries) {
+  public record Row(String point, String name, String design, List<Entry> entries, String label) {
     /// Point and name.
     public String fullName() {
       return point.isEmpty() ? name : point + ": " + name;
@@ -110,6 +113,10 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
 
   /// A column for each of the first metrics that have a value.
   static AnswerTable of(RunRecord run, List<Metric> wanted, Rivals rivals) {
+    return of(run, wanted, rivals, NO_LABELS);
+  }
+
+  static AnswerTable of(RunRecord run, List<Metric> wanted, Rivals rivals, StudyView.Labels labels) {
     List<CellSummary> summaries = rivals.summaries();
     List<Metric> metrics = wanted.stream().distinct()
         .filter(metric -> !rivals.measured(metric).isEmpty())
@@ -122,21 +129,22 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
       List<CellSummary> named = group.isEmpty() ? summaries : point;
       point.forEach(summary -> rows.add(new Row(group,
           name(rivals, summary, metrics) + rates(metrics, List.of(summary), named), summary.design(),
-          metrics.stream().map(metric -> entry(rivals, rivals.source(metric, summary), metric)).toList())));
+          metrics.stream().map(metric -> entry(rivals, rivals.source(metric, summary), metric)).toList(),
+          labels.text().apply(summary))));
       List<Entry> floor = metrics.stream().map(metric -> floor(run, point, metric)).toList();
       if (!floor.stream().allMatch(ABSENT::equals)) {
-        rows.add(new Row(group, FLOOR, FLOOR, floor));
+        rows.add(new Row(group, FLOOR, FLOOR, floor, ""));
       }
     }
     return new AnswerTable(metrics.stream().map(AnswerTable::column).toList(), List.copyOf(rows),
-        summaries.stream().anyMatch(rivals::isBaseline), notes(run, metrics, rows));
+        summaries.stream().anyMatch(rivals::isBaseline), notes(run, metrics, rows), labels.title());
   }
 
   /// The same values, for a run whose metrics must not be compared.
   AnswerTable withoutVerdicts() {
     return new AnswerTable(columns, rows.stream().map(row -> new Row(row.point, row.name, row.design,
-        row.entries.stream().map(each -> new Entry(each.estimate, Placing.NONE, each.hasWarning, List.of())).toList()))
-        .toList(), isOfBaselines, notes);
+        row.entries.stream().map(each -> new Entry(each.estimate, Placing.NONE, each.hasWarning, List.of())).toList(),
+        row.label)).toList(), isOfBaselines, notes, labelTitle);
   }
 
   private static String name(Rivals rivals, CellSummary summary, List<Metric> metrics) {
@@ -184,7 +192,11 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
       notes.add("Simulated times are modelled, not measured.");
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::hasEmulatedDisk)) {
-      notes.add("Times are measured on an emulated disk.");
+      String dilation = run.provenance().configuration().getOrDefault("device.dilation", "1");
+      notes.add(dilation.equals("1")
+          ? "Times are measured on an emulated disk."
+          : "Times are measured on an emulated disk that is " + dilation + " times slower, and divided by that, which "
+              + "hides CPU time, locks and pauses.");
     }
     if (metrics.stream().filter(metric -> metric.family() == MetricFamily.LADDER_RATE)
         .anyMatch(metric -> CellSummary.of(run).stream().anyMatch(each -> RateBounds.of(metric, each).isPresent()))) {

@@ -43,6 +43,7 @@ public final class Intervals {
       case WRITE -> window.map(SteadyWindow::write);
       case MEAN_SPACE -> window.map(SteadyWindow::space);
       case GET_READS, REQUEST_READS -> window.map(SteadyWindow::fileReads);
+      case DISK_LOAD -> LoadInterval.of(metric, cell);
       default -> Optional.ofNullable(metric.spec().phase()).flatMap(cell::phase)
           .flatMap(phase -> metric.pairedFigure().flatMap(figure -> figure.interval(phase)));
     };

@@ -56,7 +56,9 @@ enum MetricFamily {
   DRAINED_THROUGHPUT(0.5, 0),
   /// A rate that a ladder finds.
   LADDER_RATE,
-  /// The mean space of one of its steps.
+  /// The load that fills a modelled disk.
+  DISK_LOAD,
+  /// The mean space of a step.
   STEP_SPACE(Margin.OF_WRITES, 0),
   MEDIAN_LATENCY,
   /// A tail that is timed from the actual start of a request.
@@ -112,7 +114,8 @@ enum MetricFamily {
       case "parity.write-per-flush", "memory.file-reads" -> OTHER_AMPLIFICATION;
       case "reads.per-request" -> REQUEST_READS;
       case "reads.bytes-per-request" -> REQUEST_BYTES;
-      case "ladder.space" -> STEP_SPACE;
+      case "ladder.space", "ladder.disk-load-space" -> STEP_SPACE;
+      case LoadInterval.KEY -> DISK_LOAD;
       case String _ when key.matches("ladder\\..*rate.*") -> LADDER_RATE;
       case String _ when key.contains("device-") -> DEVICE_IO;
       case String _ when key.contains("memory") -> OTHER_MEMORY;

@@ -107,6 +107,10 @@ public record PairedRatio(
     if (summary.warnings(metric).contains(MarkKind.CACHED_READS)) {
       return Optional.of("did not read from the device");
     }
+    if ((metric.family() == MetricFamily.LADDER_RATE || metric.family() == MetricFamily.DISK_LOAD)
+        && summary.warnings(metric).contains(MarkKind.HARNESS_LIMIT)) {
+      return Optional.of("saturated the CPU before the disk");
+    }
     if (summary.warnings(metric).contains(MarkKind.LOCKSTEP)) {
       return Optional.of("had copies of one store as replicas, which tend to merge in lockstep");
     }

@@ -291,8 +291,11 @@ public record RunAnswer(
     String reference = study.blocks().stream()
         .map(block -> block instanceof StudyView.MetricTable table ? table.referencePoint() : "")
         .filter(point -> !point.isEmpty()).findFirst().orElse("");
-    AnswerTable table =
-        AnswerTable.of(run, metrics.isEmpty() ? tabulated : metrics, new Rivals(run, Kind.DESIGNS, reference));
+    StudyView.Labels labels = study.blocks().stream()
+        .flatMap(block -> block instanceof StudyView.Labels own ? Stream.of(own) : Stream.empty())
+        .findFirst().orElse(AnswerTable.NO_LABELS);
+    AnswerTable table = AnswerTable.of(
+        run, metrics.isEmpty() ? tabulated : metrics, new Rivals(run, Kind.DESIGNS, reference), labels);
     return new RunAnswer(parts[0], parts.length > 1 ? parts[1] : "", table,
         warnings(run, doubted, table).toList(), metrics, Kind.DESIGNS,
         first instanceof StudyView.Headline ? null : first, study);

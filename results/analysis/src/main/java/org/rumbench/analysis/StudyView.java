@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.MetricSpec;
@@ -33,6 +34,9 @@ public record StudyView(String name, String title, String finding, boolean isLea
 
   /// The metrics whose cards are the study's chart on the first screen. Without it, that is its first chart.
   public record Headline(List<Metric> metrics) implements Block {}
+
+  /// A column of words for the table of the first screen, which follows its first metric.
+  public record Labels(String title, Function<CellSummary, String> text) implements Block {}
 
   /// An explanation in plain text.
   public record Note(String text) implements Block {}

@@ -116,7 +116,8 @@ public final class Warnings {
 
   private static boolean affects(Mark mark, Metric metric, @Nullable String phase, Cell cell) {
     if (mark.study() != null) {
-      return metric.key().startsWith(mark.study() + ".");
+      return metric.key().startsWith(mark.study() + ".")
+          && (mark.kind() != MarkKind.HARNESS_LIMIT || metric.unit().equals("op/s"));
     }
     if (mark.cause() == MarkCause.FALLING_THROUGHPUT) {
       return metric.equals(Metric.DRAINED_THROUGHPUT);

@@ -52,6 +52,17 @@ public record ProcessUse(
     this(processorSeconds, otherProcessorSeconds, residentBytes, deviceReadBytes, deviceWrittenBytes, null, null, null);
   }
 
+  /// The same in a time that passes `factor` times slower than the machine's. Pauses are measured in that already.
+  public ProcessUse dividedBy(int factor) {
+    return new ProcessUse(processorSeconds / factor, divided(otherProcessorSeconds, factor), residentBytes,
+        deviceReadBytes, deviceWrittenBytes, divided(stolenSeconds, factor), divided(throttledSeconds, factor),
+        pausedSeconds, divided(compilerSeconds, factor), divided(driverWaitSeconds, factor), idlePriorityThreads);
+  }
+
+  private static @Nullable Double divided(@Nullable Double seconds, int factor) {
+    return seconds == null ? null : Double.valueOf(seconds / factor);
+  }
+
   /// The same, with so many threads at idle priority.
   public ProcessUse withIdlePriorityThreads(int count) {
     return new ProcessUse(processorSeconds, otherProcessorSeconds, residentBytes, deviceReadBytes, deviceWrittenBytes,

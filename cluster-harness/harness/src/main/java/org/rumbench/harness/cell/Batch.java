@@ -103,10 +103,10 @@ public record Batch(List<PlannedCell> cells, List<PlannedCell> sharing, List<Pla
     return JvmMemory.localMib(cell) + (isUnbounded ? ExperimentPlan.workload(settings).loadedBytes() >> 20 : 0);
   }
 
-  /// About how many times as fast it is as its cells' forecasts together. Those of simulated cells allow for sharing.
+  /// About how many times as fast it is as its cells' forecasts together. Those of simulated cells assume two at once.
   public double speedup() {
     if (isSimulated()) {
-      return 1;
+      return (1 + GAIN_PER_CORE * (width - 1)) / (1 + GAIN_PER_CORE);
     }
     double[] seconds = cells.stream().mapToDouble(TimeForecast::seconds).toArray();
     double overLongest = Arrays.stream(seconds).sum() / Arrays.stream(seconds).max().orElseThrow();

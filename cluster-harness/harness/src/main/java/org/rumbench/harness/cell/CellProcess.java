@@ -118,7 +118,8 @@ public final class CellProcess implements RunningCell {
     ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true);
     HostModel host = DeviceSettings.host(order.settings());
     if (host != null && Emulation.isOn(order.settings())) {
-      DiskLibrary.preload(builder, host, Emulation.directories(order.settings(), Path.of(order.data())));
+      DiskLibrary.preload(builder, host, Emulation.dilation(order.settings()),
+          Emulation.directories(order.settings(), Path.of(order.data())));
       command.add(PreloadedLibrary.jvmFlag(DiskLibrary.path()));
     }
     command.addAll(List.of("-cp", classPath, CellMain.class.getName(), file.toString()));

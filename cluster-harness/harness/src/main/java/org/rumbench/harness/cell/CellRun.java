@@ -24,6 +24,7 @@ import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.ClientThreadSettings;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExternalEngines;
@@ -49,6 +50,7 @@ import org.rumbench.result.Phase;
 import org.rumbench.result.ProcessUse;
 import org.rumbench.result.Steadiness;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.system.Dilation;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Probes;
 import org.rumbench.study.StudyContext;
@@ -111,7 +113,10 @@ final class CellRun {
     if (share.isPart()) {
       progress.accept("driver " + share + " is waiting for the other drivers");
     }
-    EmulatedDisks.present().ifPresent(disks -> disks.setTimed(false));
+    EmulatedDisks.present().ifPresent(disks -> {
+      disks.setTimed(false);
+      Dilation.prepare(Emulation.dilation(settings));
+    });
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     Entropy entropy = Entropy.of(settings.longOf("workload.seed"));
     try (CellStage stage = CellStage.open(order, entropy, () -> isStopped, progress);
@@ -232,6 +237,9 @@ final class CellRun {
     if (settings.text("cache").equals("cold")) {
       target.dropCache();
     }
+    if (Emulation.dilation(settings) > 1 && time instanceof WallTime wall) {
+      wall.dilate();
+    }
     EmulatedDisks.present().ifPresent(disks -> disks.setTimed(true));
     List<MeasuredPhase> steps = order.cell().measured();
     Map<String, Double> closedRates = new HashMap<>();
@@ -248,13 +256,17 @@ final class CellRun {
       }
       String name = plan.name();
       String arrival = settings.text(name + ".arrival");
-      double rate = switch (step.rate()) {
+      double plannedRate = switch (step.rate()) {
         case RateSource.Closed _ -> -1;
         case RateSource.Recorded _ -> running.recordedArrivals().ratePerSecond();
         case RateSource.Fixed fixed -> fixed.operationsPerSecond();
         case RateSource.OfBase base -> RateSource.atShare(base.share(), baseRate);
         case RateSource.OfPhase own -> RateSource.atShare(own.share(), closedRates.getOrDefault(own.phase(), 0.0));
       };
+      Optional<Probe.Step> chosen = probes.all().stream().filter(_ -> plannedRate > 0)
+          .flatMap(probe -> probe.step(name, plannedRate).stream()).findFirst();
+      double rate = chosen.map(Probe.Step::operationsPerSecond).orElse(plannedRate);
+      long seconds = chosen.map(Probe.Step::seconds).orElse(PhaseLength.seconds(settings, name, rate));
       if (rate > 0 && probes.all().stream().anyMatch(probe -> probe.skipsRate(rate))) {
         continue;
       }
@@ -265,7 +277,7 @@ final class CellRun {
       int idleThreads = isIdle ? BackgroundThreads.giveIdlePriority(order.design()) : 0;
       long operations = settings.longOf(name + ".operations");
       present.begin(name, operations == 0 ? PresentPhase.UNBOUNDED : operations,
-          TimeForecast.mostSeconds(settings, name, rate));
+          chosen.isPresent() ? seconds : TimeForecast.mostSeconds(settings, name, rate));
       List<NodeSample> begin = sampler.enter(name);
       time.takeHiccups();
       stage.target().withNodes(time.takeProcessUse());
@@ -275,7 +287,7 @@ final class CellRun {
       probes.all().forEach(probe -> probe.beforePhase(name));
       Optional<HarnessLimit> limit = Optional.of(plan).filter(this::mayBeLimited).map(_ -> new HarnessLimit());
       turns.ifPresent(TurnTaker::onPhaseStart);
-      PhaseResult result = runner.drive(clients, phase(running, plan, arrival, rate),
+      PhaseResult result = runner.drive(clients, phase(running, plan, arrival, rate, seconds),
           arrival.equals("closed") ? secondsBeforeEnd(name) : 0,
           _ -> probes.all().forEach(probe -> probe.onPhaseStart(name)));
       turns.ifPresent(TurnTaker::onPhaseEnd);
@@ -303,6 +315,9 @@ final class CellRun {
         if (baseRate == 0 && CommonRate.basePhase(settings, order.phases()).orElseThrow().equals(plan)) {
           baseRate = CommonRate.baseOf(closedRate);
         }
+      }
+      if (settings.doubleOf(CommonRate.BASE) == 0) {
+        baseRate = CommonRate.ofStudy(probes.all().stream().map(Probe::observations), CommonRate.BASE).orElse(baseRate);
       }
       runner.store(record);
     }
@@ -344,9 +359,9 @@ final class CellRun {
     return histogram;
   }
 
-  private DrivenPhase phase(Driver running, PhasePlan plan, String arrival, double rate) {
+  private DrivenPhase phase(Driver running, PhasePlan plan, String arrival, double rate, long leastSeconds) {
     String name = plan.name();
-    long seconds = PhaseLength.seconds(settings, name, rate)
+    long seconds = leastSeconds
         + (arrival.equals("closed") && secondsBeforeEnd(name) > 0 ? settings.longOf(name + PhasePlan.EXTRA) : 0);
     // The parent ends a paired phase, when it has enough undisturbed rounds.
     long nanos = turns.isPresent() && Turns.isPaired(settings, plan) ? UNTIL_STOPPED_NANOS : seconds * 1_000_000_000L;

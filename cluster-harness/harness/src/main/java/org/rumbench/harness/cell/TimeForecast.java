@@ -9,8 +9,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.CellScript;
+import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DirectReads;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
@@ -79,9 +81,10 @@ public final class TimeForecast {
   /// The same with these batches.
   public static String of(ExperimentPlan plan, List<Batch> batches) {
     Map<String, Double> speedups = speedups(batches);
+    Map<String, Double> simulatedSpeedups = speedups(batches, true);
     double seconds = 0;
     for (PlannedCell cell : plan.cells()) {
-      seconds += seconds(cell) / speedups.getOrDefault(cell.id(), 1.0);
+      seconds += seconds(cell) / speedups.getOrDefault(cell.id(), simulatedSpeedups.getOrDefault(cell.id(), 1.0));
     }
     List<PlannedCell> alone = plan.cells().stream().filter(cell -> !speedups.containsKey(cell.id())).toList();
     seconds += cooldownSeconds(plan.withCells(alone));
@@ -93,8 +96,12 @@ public final class TimeForecast {
 
   /// By the id of each cell that runs side by side on the real clock, the [Batch#speedup].
   public static Map<String, Double> speedups(List<Batch> batches) {
+    return speedups(batches, false);
+  }
+
+  private static Map<String, Double> speedups(List<Batch> batches, boolean areSimulated) {
     Map<String, Double> speedups = new HashMap<>();
-    for (Batch batch : batches.stream().filter(each -> !each.isSimulated()).toList()) {
+    for (Batch batch : batches.stream().filter(each -> each.isSimulated() == areSimulated).toList()) {
       double speedup = batch.speedup();
       batch.cells().forEach(cell -> speedups.put(cell.id(), speedup));
     }
@@ -192,7 +199,12 @@ public final class TimeForecast {
       long bound = settings.longOf(phase.name() + ".operations");
       double most = mostSeconds(settings, phase.name(),
           PhaseLength.isOn(settings) ? PhaseLength.expectedRate(cell, phase, 0) : 0);
-      double offered = RateSource.of(settings, phase, "") instanceof RateSource.Fixed(double fixed) ? fixed : 0;
+      double offered = switch (RateSource.of(settings, phase, "")) {
+        case RateSource.Fixed(double fixed) -> fixed;
+        case RateSource.OfBase(double share) -> share * CommonRate.FORECAST.in(settings);
+        case RateSource.OfPhase own -> own.share() * CommonRate.FORECAST.in(settings);
+        case RateSource.Closed _, RateSource.Recorded _ -> 0;
+      };
       if (spec.replay() != null && !target.hasVirtualTime() && !phase.isClosed(settings)) {
         phases.put(phase.name(),
             phase.isRecorded(settings) ? most : Math.min(most, bound / (offered > 0 ? offered : rate)));
@@ -204,6 +216,7 @@ public final class TimeForecast {
       phases.put(phase.name(), bound == 0 ? most : Math.min(most, bound / rate));
     }
     phases.put(LedgerSection.DRAIN, DRAIN_SECONDS);
+    cell.phases().forEach(phase -> phases.merge(phase.name(), (double) Emulation.dilation(settings), (a, b) -> a * b));
     return phases;
   }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.result.Cell;
 import org.rumbench.result.EventKind;
 import org.rumbench.result.EventSum;
@@ -60,7 +61,8 @@ public final class TimingWarnings {
 
   /// The warning on a phase in which the JIT compiler took `share` of the CPU time, if that is too much.
   public static Optional<Mark> coldJvm(String phase, double share, Configuration settings, CellScript script) {
-    if (!Double.isFinite(share) || share <= MAX_COMPILER_SHARE) {
+    // Dilation divides the delays that the compiler causes.
+    if (!Double.isFinite(share) || share <= MAX_COMPILER_SHARE * Emulation.dilation(settings)) {
       return Optional.empty();
     }
     String reason = String.format(Locale.ROOT, "the JIT compiler took %.0f %% of the CPU time; ", 100 * share);

@@ -11,11 +11,19 @@ public final class ClockStops {
 
   private final NavigableMap<Long, Skipped> byBeginMillis = new TreeMap<>();
   private long totalMillis;
+  private long dilatedFromMillis = Long.MAX_VALUE;
+  private int dilation = 1;
 
   /// Adds a stop that began at this uptime, and brought the sum of all stops to `skippedMillis`.
   public synchronized void add(long beginMillis, long skippedMillis) {
     byBeginMillis.put(beginMillis, new Skipped(totalMillis, skippedMillis));
     totalMillis = skippedMillis;
+  }
+
+  /// From this uptime on, the process's time passes `factor` times slower. It has no stops then.
+  public synchronized void dilate(long beginMillis, int factor) {
+    dilatedFromMillis = beginMillis;
+    dilation = factor;
   }
 
   /// The pause without the stops before and in it.
@@ -24,6 +32,9 @@ public final class ClockStops {
   }
 
   private long ownMillis(long uptimeMillis) {
+    if (uptimeMillis > dilatedFromMillis) {
+      return dilatedFromMillis + (uptimeMillis - dilatedFromMillis) / dilation;
+    }
     Map.Entry<Long, Skipped> stop = byBeginMillis.floorEntry(uptimeMillis);
     if (stop == null) {
       return uptimeMillis;

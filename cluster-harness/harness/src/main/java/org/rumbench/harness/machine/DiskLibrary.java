@@ -78,14 +78,15 @@ public final class DiskLibrary {
     }
   }
 
-  /// Has a process load the library, with a disk under each of the absolute `directories`.
-  public static void preload(ProcessBuilder process, HostModel host, List<Path> directories) {
+  /// Has a process load the library, with a disk under each of the absolute `directories`, which is `dilation`
+  /// times slower than its model.
+  public static void preload(ProcessBuilder process, HostModel host, int dilation, List<Path> directories) {
     DeviceModel device = host.device();
     long dirtyLimitBytes =
         Math.max(Device.MAX_REQUEST_PAGES * Device.PAGE_BYTES, Math.round(host.dirtyShare() * host.cacheBytes()));
     LongStream model = LongStream.of(device.readBytesPerSecond(), device.writeBytesPerSecond(), device.readIops(),
         device.writeIops(), device.latencyNanos(), device.writeLatencyNanos(), device.syncNanos(), device.burstNanos(),
-        host.writeBackBytes(), host.writeBackDepth(), dirtyLimitBytes);
+        host.writeBackBytes(), host.writeBackDepth(), dirtyLimitBytes, dilation);
     Map<String, String> environment = process.environment();
     environment.keySet().removeIf(name -> name.startsWith("RUMBENCH_DISK_"));
     environment.merge("LD_PRELOAD", path().toString(), (others, own) -> own + ":" + others);

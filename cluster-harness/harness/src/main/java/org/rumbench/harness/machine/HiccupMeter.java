@@ -29,7 +29,7 @@ public final class HiccupMeter implements AutoCloseable {
     while (!isClosed) {
       long wait = wanted - ProcessClock.nanos();
       if (wait > 0) {
-        LockSupport.parkNanos(wait);
+        LockSupport.parkNanos(ProcessClock.toMachineNanos(wait));
         continue;
       }
       record(recorder, -wait);

@@ -3,8 +3,11 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
+import org.rumbench.result.Cell;
+import org.rumbench.result.StudyResult;
 
 /// Offered rates that are equal for all designs and repeats of a sweep point: fractions of one base rate.
 ///
@@ -18,7 +21,24 @@ public final class CommonRate {
   /// Ends the key of a phase's fraction of the base rate.
   public static final String SHARE = ".commonShare";
 
+  /// Starts the name of a study's observation with the rate that it chose: for the base, or for a phase.
+  public static final String OBSERVED = "rate.";
+
+  /// What forecasts of time assume.
+  public static final Key<Double> FORECAST = Key.decimal("rate.forecast", "0",
+      "base rate in op/s that the plan's times assume until rate.base is chosen; 0: that of a small machine");
+
   private CommonRate() {}
+
+  /// The rate that a study has chosen, under the `name` of its observation.
+  public static Optional<Double> ofStudy(Stream<Map<String, Double>> observations, String name) {
+    return observations.flatMap(each -> Stream.ofNullable(each.get(name))).findFirst();
+  }
+
+  /// The same for a finished cell.
+  public static Optional<Double> ofStudy(Cell cell, String name) {
+    return ofStudy(cell.studyResults().values().stream().map(StudyResult::observations), name);
+  }
 
   /// The base rate for a throughput: the nearest of ... 500, 1,000, 2,000, 4,000 ... on a logarithmic scale.
   public static double baseOf(double operationsPerSecond) {

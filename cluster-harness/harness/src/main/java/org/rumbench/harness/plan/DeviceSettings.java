@@ -46,6 +46,10 @@ public final class DeviceSettings {
   private static final Set<String> CALIBRATED = Set.of("device.readBytesPerSecond", "device.writeBytesPerSecond",
       "device.readIops", "device.writeIops", "device.latencyMicros", "device.syncMicros");
 
+  /// That storage starts write-back after every 128 KiB, and waits for none.
+  private static final Map<String, String> WRITE_BACK_OF_DIRECT_READS =
+      Map.of("device.writeBackBytes", "131072", "device.writeBackDepth", "4096");
+
   /// The bounds keep a simulation within its limit of virtual time.
   private static final List<Key<?>> OF_DEVICE = List.of(
       choice("device.order", "arrival", List.of("arrival", "reads-first"),
@@ -64,9 +68,11 @@ public final class DeviceSettings {
           .within(0, 1_000_000),
       decimal("device.syncMicros", "0", "time of an fsync after write-back" + PRESET).within(0, 1_000_000),
       count("device.writeBackBytes", 262144,
-          "dirty bytes of a file at which its write-back starts").within(4096, 1 << 30),
+          "dirty bytes of a file at which its write-back starts; with direct reads 131072 unless set")
+          .within(4096, 1 << 30),
       count("device.writeBackDepth", 2,
-          "write-back requests, of up to 256 KiB each, in flight per file").within(1, 4096),
+          "write-back requests, of up to 256 KiB each, in flight per file; with direct reads 4096 unless set")
+          .within(1, 4096),
       decimal("device.dirtyShare", "0.5",
           "fraction of the page cache that may be dirty before writers wait").within(0, 1),
       count("cpu.cores", 4, "cores of a simulated node that has a device").within(1, 1024),
@@ -83,7 +89,8 @@ public final class DeviceSettings {
       decimal("link.slowMillis", "3", "mean of that further delay").within(0, 1000)
           .onlyIf(settings -> settings.doubleOf("link.slowShare") > 0, "link.slowShare is 0"));
 
-  static final List<Key<?>> SETTINGS = Stream.<Key<?>>concat(Stream.of(PRESET_KEY, Emulation.IF_NEEDED),
+  static final List<Key<?>> SETTINGS = Stream.<Key<?>>concat(
+      Stream.of(PRESET_KEY, Emulation.IF_NEEDED, Emulation.DILATION),
       Stream.concat(OF_DEVICE.stream().<Key<?>>map(key -> key.onlyIf(PRESET_KEY)), OF_SIMULATION.stream())
           .<Key<?>>map(key -> key.name().startsWith(KEY) ? key : key.onlyOn(TargetKind::hasVirtualTime))).toList();
 
@@ -170,6 +177,9 @@ public final class DeviceSettings {
             ? given.text("device.latencyMicros")
             : micros(preset.writeLatencyNanos()))
         .forEach((key, value) -> implied.put(key, value.toString()));
+    if (given.booleanOf("device.directReads") || Emulation.isOn(given)) {
+      implied.putAll(WRITE_BACK_OF_DIRECT_READS);
+    }
     point.derive(Rule.DEVICE, implied);
     if (Emulation.isOn(given)) {
       Emulation.derive(point);

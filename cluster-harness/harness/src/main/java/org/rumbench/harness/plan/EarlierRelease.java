@@ -60,8 +60,20 @@ record EarlierRelease(Map<String, String> recorded) {
     if (lacks(Concurrency.THREADS) && hasUntimedEngines(plan)) {
       earlier.put(Settings.SHARED_JVM.name(), "false"); // Its release ran them alone, and recorded their timings.
     }
+    if (lacks(Emulation.DILATION)) {
+      earlier.putAll(writeBack(plan));
+    }
     earlier.keySet().removeAll(set.keySet());
     return earlier.isEmpty() && !isChanged && precedesConditions() ? rederived(plan) : earlier;
+  }
+
+  /// The defaults that its release had with direct reads too, where `plan` derives others.
+  private static Map<String, String> writeBack(ExperimentPlan plan) {
+    Map<String, String> defaults =
+        new TreeMap<>(Map.of("device.writeBackBytes", "262144", "device.writeBackDepth", "2"));
+    defaults.keySet().removeIf(key -> plan.reasons().values().stream().noneMatch(each -> each.containsKey(key)));
+    plan.experiment().varied().forEach(each -> defaults.remove(each.key()));
+    return defaults;
   }
 
   /// Its record has only the values that all points share. A trace without timings is replayed whole in any case.

@@ -21,6 +21,11 @@ public final class Emulation {
   static final Key<Boolean> IF_NEEDED = Key.bool("emulateIfNeeded", false,
       "if engines names an external design, run the experiment's simulated cluster as target=embedded instead, on "
           + "emulated disks").perRun("move it to settings").with(Key.Trait.SWITCH);
+  /// How many times slower an emulated disk and everything beside it runs in the measured phases.
+  public static final Key<Long> DILATION = Key.positive("device.dilation", 1,
+      "slow an emulated disk, the load and the rate limits down by this factor in the measured phases, and divide all "
+          + "times by it; hides CPU time, locks and pauses").atMost(1_000)
+      .onlyIf(Emulation::isOn, "no disk is emulated");
   /// The page cache of a node without a memory budget. It only bounds the dirty pages.
   static final long DEFAULT_CACHE_BYTES = 256 << 20;
 
@@ -38,6 +43,11 @@ public final class Emulation {
 
   public static boolean isOn(Configuration settings) {
     return DeviceSettings.isOn(settings) && !settings.target().hasVirtualTime();
+  }
+
+  /// The [#DILATION] that applies; 1 without an emulated disk.
+  public static int dilation(Configuration settings) {
+    return isOn(settings) ? DILATION.in(settings).intValue() : 1;
   }
 
   /// The design for whose sake a simulated experiment runs on the real clock, if any.

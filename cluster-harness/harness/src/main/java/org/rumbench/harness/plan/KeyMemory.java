@@ -89,6 +89,7 @@ final class KeyMemory {
     double operations = new MethodChoice(settings, phases).script().inWarmUp(type);
     double engineRate = spec.mix().read() > 0 ? READING_ENGINE_RATE : ENGINE_RATE;
     double peakRate = settings.target().isBare() ? engineRate : REPLICA_RATE / settings.doubleOf(ClusterSize.REPLICAS);
+    peakRate = StudyPlan.choosesRates(settings) ? 0 : peakRate; // Such a plan has its own notice on inserts.
     double closedRate = 0;
     for (MeasuredPhase phase : MeasuredPhase.of(settings, phases)) {
       String name = phase.plan().name();

@@ -144,6 +144,7 @@ public final class Settings {
               + "of the slowest, rounded"),
       positive("run.repeats", 1, "times each design is measured, in rotated order")
           .atMost(1_000).perRun("use repeats"),
+      CommonRate.FORECAST,
       REPLACE_SECONDS,
       DRIVER_COST,
       MethodKeys.REQUESTS_FIRST,

@@ -3,6 +3,7 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.plan.Assignment.Layer;
@@ -46,7 +47,7 @@ final class Stages {
     // 4. The phases and their work.
     deriveWork(point);
     for (PlanExtension extension : PlanExtension.ALL) {
-      point.deriveOpen(Rule.STUDY, extension.defaults(point.current(), experiment.phases()));
+      deriveForStudy(point, extension);
     }
     List<PhasePlan> phases = TracePhases.derive(point, running(point.current(), listed), showsTimings(point));
 
@@ -86,6 +87,16 @@ final class Stages {
     PhaseLength.derive(point, experiment.phases());
     PhaseWork.derive(point, experiment.phases());
     MethodKeys.derive(point, point.current().target().isExternal() || hasExternalPoint);
+  }
+
+  /// A study's values for the phases may follow from those for its own settings.
+  private void deriveForStudy(PointSettings point, PlanExtension extension) {
+    Map<String, String> own = new TreeMap<>(extension.defaults(point.current(), experiment.phases()));
+    if (!own.isEmpty()) {
+      own.keySet().removeIf(key -> experiment.phase(key.split("\\.", 2)[0]).isPresent());
+      point.deriveOpen(Rule.STUDY, own);
+      point.deriveOpen(Rule.STUDY, extension.defaults(point.current(), experiment.phases()));
+    }
   }
 
   private static void deriveForExternalTarget(PointSettings point) {

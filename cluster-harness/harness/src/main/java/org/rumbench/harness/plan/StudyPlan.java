@@ -23,7 +23,9 @@ public record StudyPlan(Key<?> key, Set<Need> needs, Map<String, String> lines, 
     /// Its probe deletes a bounded number of records, and purges their tombstones.
     PURGE,
     /// Its probe skips phases, so the cell cannot take turns.
-    OWN_SCHEDULE
+    OWN_SCHEDULE,
+    /// Its probe chooses the rates, which are no shares of a closed loop's throughput.
+    OWN_RATES
   }
 
   /// A measured phase that a study steers.
@@ -46,6 +48,11 @@ public record StudyPlan(Key<?> key, Set<Need> needs, Map<String, String> lines, 
   /// The key of a study that is on and has this need.
   public static Optional<Key<?>> needing(Need need, Configuration settings) {
     return all(settings).filter(plan -> plan.needs.contains(need)).<Key<?>>map(StudyPlan::key).findFirst();
+  }
+
+  /// Whether a study chooses the rates of the phases.
+  public static boolean choosesRates(Configuration settings) {
+    return needing(Need.OWN_RATES, settings).isPresent();
   }
 
   /// How a study runs the measured phase, if one does.

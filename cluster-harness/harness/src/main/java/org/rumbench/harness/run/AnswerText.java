@@ -62,15 +62,24 @@ final class AnswerText {
         .filter(index -> rows.stream().anyMatch(row -> !Double.isNaN(row.entries().get(index).value())))
         .boxed().toList();
     List<List<String>> lines = new ArrayList<>();
-    add(lines, List.of(), indexes.stream().map(table.columns()::get).map(column -> heading(column, isBrief)));
+    add(lines, List.of(), withLabel(table, table.labelTitle(),
+        indexes.stream().map(table.columns()::get).map(column -> heading(column, isBrief))));
     for (Row row : rows) {
       String name = isBrief ? row.name().replace(BINDING, "") : row.name();
       List<String> nameLines = List.of(name.split(" (?=\\(Java binding)|, (?=latency at )", -1));
-      add(lines, nameLines, indexes.stream().map(index -> isBrief
+      add(lines, nameLines, withLabel(table, row.label(), indexes.stream().map(index -> isBrief
           ? List.of(aligned(rows, row, index, table.isOfBaselines()))
-          : lines(row.entries().get(index), table.rows().size() > MAX_FULL_ROWS)));
+          : lines(row.entries().get(index), table.rows().size() > MAX_FULL_ROWS))));
     }
     return indexes.isEmpty() ? "" : RunText.wrap(rows.getFirst().point()) + render(lines);
+  }
+
+  private static Stream<List<String>> withLabel(AnswerTable table, String label, Stream<List<String>> values) {
+    List<List<String>> all = new ArrayList<>(values.toList());
+    if (!table.labelTitle().isEmpty()) {
+      all.add(Math.min(1, all.size()), List.of(label));
+    }
+    return all.stream();
   }
 
   private static List<String> heading(Column column, boolean isBrief) {

@@ -56,7 +56,9 @@ final class ChosenRates {
     double throughput = closed.get().sustainedOperationsPerSecond() * share.drivers();
     boolean isFirst = common.stream().anyMatch(phase -> CommonRate.isPending(configuration, phase));
     Optional<Double> shared = cell.phase(common.getFirst().name()).map(Phase::turns).map(PhaseTurns::baseOperationsPerSecond);
-    double chosen = baseByReplacedPoint.getOrDefault(planned.point(), shared.orElse(CommonRate.baseOf(throughput)));
+    Optional<Double> ofStudy = CommonRate.ofStudy(cell, CommonRate.BASE);
+    double chosen = baseByReplacedPoint.getOrDefault(
+        planned.point(), shared.or(() -> ofStudy).orElse(CommonRate.baseOf(throughput)));
     double base = isFirst ? chosen : configuration.doubleOf(CommonRate.BASE);
     String text = plain(base);
     baseByPoint.put(planned.point(), text);
@@ -75,7 +77,7 @@ final class ChosenRates {
           rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : cell.id(), hint,
           CommonRate.BASE, text));
     }
-    return rate <= MAX_UTILIZATION * throughput
+    return rate <= MAX_UTILIZATION * throughput || ofStudy.isPresent()
         ? Optional.empty()
         : note(String.format(Locale.ROOT,
             "notice: %,.0f op/s is %.0f %% of the throughput of %s, so queueing inflates its tail; lower %s.rate",

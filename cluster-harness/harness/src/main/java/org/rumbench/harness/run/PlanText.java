@@ -131,6 +131,9 @@ public final class PlanText {
         cell -> cell.script().store().role() == StoreRole.PREPARED_WITHOUT_AMPLIFICATION
             ? "the prepared store gives only those of overwrites"
             : "");
+    add(lines, plan, "notice: time dilation", cell -> Emulation.dilation(cell.configuration()) == 1 ? ""
+        : "the measured phases run " + Emulation.dilation(cell.configuration()) + " times slower, and their times are "
+            + "divided by that, which hides CPU time, locks and pauses");
     add(lines, plan, "ageing", PlanText::ageing);
     add(lines, plan, "amplification", PlanText::warmUp);
     add(lines, plan, "JIT warm-up", cell -> cell.script().jit().rehearsalSeconds() == 0 ? ""
@@ -226,7 +229,8 @@ public final class PlanText {
   private static String orderOfOthers(List<Turns.Group> groups, List<Batch> batches) {
     long inTurns = groups.stream().filter(Turns.Group::isInTurns).count();
     if (inTurns == 0) {
-      return batches.stream().anyMatch(Batch::isSimulated) ? "simulated ones concurrently" : "one after another";
+      int width = batches.stream().filter(Batch::isSimulated).mapToInt(Batch::width).max().orElse(1);
+      return width > 1 ? "simulated ones " + width + " at a time" : "one after another";
     }
     return inTurns == groups.size() ? "in turns" : "some in turns";
   }
@@ -367,7 +371,8 @@ public final class PlanText {
       case RateSource.Recorded _ -> at + configuration.text(TraceSettings.SPEED) + "× speed";
       case RateSource.Fixed(double rate) -> at + String.format(Locale.ROOT, "%,.0f op/s", rate);
       case RateSource.OfBase(double share) -> at + percent(share) + " of the base rate";
-      case RateSource.OfPhase source -> at + percent(source.share()) + " of the closed-loop throughput";
+      case RateSource.OfPhase source -> at + percent(source.share())
+          + (StudyPlan.choosesRates(configuration) ? " of the design's capacity" : " of the closed-loop throughput");
     };
     pace += arrival.equals("ramp") ? ", peaking at " + configuration.text(name + PhasePlan.PEAK) + " times that" : "";
     long more = arrival.equals("closed") && operations == 0 && !Share.of(configuration).isPart() ? configuration.longOf(name + PhasePlan.EXTRA) : 0;
@@ -388,7 +393,8 @@ public final class PlanText {
   }
 
   private static String baseRate(PlannedCell cell) {
-    return cell.phases().stream().anyMatch(phase -> CommonRate.isPending(cell.configuration(), phase))
+    return !StudyPlan.choosesRates(cell.configuration())
+        && cell.phases().stream().anyMatch(phase -> CommonRate.isPending(cell.configuration(), phase))
         ? "the closed-loop throughput of the first design, or in turns of the slowest, rounded; the same for all"
         : "";
   }

@@ -52,8 +52,10 @@ record RecordedRates(Map<String, String> texts) {
       if (step.rate() instanceof RateSource.OfPhase source) {
         String design = source.isOfBaseline() ? baseline : cell.design();
         Optional.ofNullable(complete.get(Cell.idOf(design, cell.point(), cell.repeat())))
-            .flatMap(basis -> basis.phase(source.phase()))
-            .map(closed -> RateSource.atShare(source.share(), closed.sustainedOperationsPerSecond()))
+            .flatMap(basis -> CommonRate.ofStudy(basis, CommonRate.BASE).isPresent()
+                ? CommonRate.ofStudy(basis, CommonRate.OBSERVED + step.plan().name())
+                : basis.phase(source.phase())
+                    .map(closed -> RateSource.atShare(source.share(), closed.sustainedOperationsPerSecond())))
             .ifPresent(rate -> rates.put(step.plan(), Double.toString(rate)));
       }
     }

@@ -139,8 +139,8 @@ public final class RunText {
       case StudyView.Note note -> wrap(note.text());
       case StudyView.TextRows rows -> rows(rows);
       case StudyView.Grid grid -> rows(grid.asRows());
-      case StudyView.Headline _, StudyView.Details _, StudyView.Curves _, StudyView.Stacks _, StudyView.Frontier _ ->
-          "";
+      case StudyView.Headline _, StudyView.Details _, StudyView.Curves _, StudyView.Stacks _, StudyView.Frontier _,
+          StudyView.Labels _ -> "";
     };
   }
 

@@ -10,6 +10,7 @@ import org.rumbench.harness.machine.GcPauses;
 import org.rumbench.harness.machine.HiccupMeter;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.result.ProcessUse;
+import org.rumbench.runtime.system.Dilation;
 import org.rumbench.runtime.system.ProcessClock;
 import org.rumbench.runtime.system.SystemRuntime;
 import org.rumbench.workload.system.PreciseLoop;
@@ -23,6 +24,7 @@ public final class WallTime implements CellTime {
   private final ClockStops stops = new ClockStops();
   private final SystemRuntime runtime;
   private volatile boolean isIgnoringOthers;
+  private int dilation = 1;
 
   /// Starts the threads; the calling one is the steering one.
   public WallTime(int backgroundThreads) {
@@ -59,6 +61,13 @@ public final class WallTime implements CellTime {
     }
   }
 
+  /// Begins the [Dilation], by which all times of the cell are divided from now on.
+  public void dilate() {
+    stops.dilate(GcPauses.uptimeMillis(), Dilation.factor());
+    Dilation.begin();
+    dilation = Dilation.factor();
+  }
+
   @Override
   public void runUntil(BooleanSupplier isEnough) {
     loop.runUntil(isEnough);
@@ -92,7 +101,7 @@ public final class WallTime implements CellTime {
     private void run() {
       while (!isClosed) {
         long sinceStart = loop.nanos() - startNanos;
-        LockSupport.parkNanos(periodNanos - Math.floorMod(sinceStart, periodNanos));
+        LockSupport.parkNanos(ProcessClock.toMachineNanos(periodNanos - Math.floorMod(sinceStart, periodNanos)));
         if (!isClosed) {
           look.run();
         }
@@ -118,7 +127,7 @@ public final class WallTime implements CellTime {
 
   @Override
   public long totalGcPauseNanos() {
-    return gcPauses.totalMillis() * 1_000_000;
+    return gcPauses.totalMillis() * 1_000_000 / Dilation.factor();
   }
 
   @Override
@@ -133,7 +142,7 @@ public final class WallTime implements CellTime {
 
   @Override
   public ProcessUse takeProcessUse() {
-    return process.take(hiccups.takePausedSeconds(), !isIgnoringOthers);
+    return process.take(hiccups.takePausedSeconds(), !isIgnoringOthers).dividedBy(dilation);
   }
 
   @Override

@@ -30,6 +30,9 @@ final class Assumptions {
         .forEach(key -> values.put(PREFIX + key, settings.doubleOf(key)));
     values.put(PREFIX + READS_FIRST, settings.text(READS_FIRST).equals("reads-first") ? 1.0 : 0.0);
     values.put(PREFIX + DIRECT, settings.booleanOf(DIRECT) ? 1.0 : 0.0);
+    if (Emulation.dilation(settings) > 1) {
+      values.put(PREFIX + Emulation.DILATION, (double) Emulation.dilation(settings));
+    }
     if (DeviceSettings.model(settings).burstNanos() > 0) {
       values.put(PREFIX + DeviceSettings.BURST, DeviceSettings.BURST.in(settings));
     }

@@ -1,13 +1,36 @@
 package org.rumbench.study.device;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.rumbench.harness.machine.EmulatedDisks;
+import org.rumbench.harness.machine.EmulatedDisks.Counter;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.sim.Device;
+import org.rumbench.study.StudyContext;
 
 /// How much of its two limits a device has used, each as time at the full rate.
-record DeviceUsage(long iopsNanos, long bandwidthNanos) {
+public record DeviceUsage(long iopsNanos, long bandwidthNanos) {
   static final DeviceUsage NONE = new DeviceUsage(0, 0);
+
+  /// The mean of a cell's disks so far, simulated or emulated.
+  public static DeviceUsage meanOf(StudyContext context) {
+    Optional<EmulatedDisks> emulated = EmulatedDisks.present().filter(_ -> Emulation.isOn(context.settings()));
+    List<DeviceUsage> disks = emulated.map(DeviceUsage::of)
+        .orElseGet(() -> context.target().pageCaches().stream().map(cache -> of(cache.device())).toList());
+    return new DeviceUsage(disks.stream().mapToLong(DeviceUsage::iopsNanos).sum() / Math.max(1, disks.size()),
+        disks.stream().mapToLong(DeviceUsage::bandwidthNanos).sum() / Math.max(1, disks.size()));
+  }
+
+  static List<DeviceUsage> of(EmulatedDisks disks) {
+    long[] iopsNanos = disks.values(Counter.IOPS_NANOS);
+    long[] bandwidthNanos = disks.values(Counter.BANDWIDTH_NANOS);
+    return IntStream.range(0, iopsNanos.length)
+        .mapToObj(disk -> new DeviceUsage(iopsNanos[disk], bandwidthNanos[disk])).toList();
+  }
 
   static DeviceUsage of(Device device) {
     return sum(device, _ -> true);
@@ -24,7 +47,7 @@ record DeviceUsage(long iopsNanos, long bandwidthNanos) {
   }
 
   /// The use of whichever limit was tighter since `earlier`.
-  long nanosSince(DeviceUsage earlier) {
+  public long nanosSince(DeviceUsage earlier) {
     return Math.max(iopsNanos - earlier.iopsNanos, bandwidthNanos - earlier.bandwidthNanos);
   }
 }

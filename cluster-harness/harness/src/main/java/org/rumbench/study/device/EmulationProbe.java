@@ -66,10 +66,7 @@ final class EmulationProbe implements Probe {
   }
 
   private Sample sample() {
-    long[] iopsNanos = disks.values(Counter.IOPS_NANOS);
-    long[] bandwidthNanos = disks.values(Counter.BANDWIDTH_NANOS);
-    List<DeviceUsage> usages = IntStream.range(0, iopsNanos.length)
-        .mapToObj(disk -> new DeviceUsage(iopsNanos[disk], bandwidthNanos[disk])).toList();
+    List<DeviceUsage> usages = DeviceUsage.of(disks);
     List<LedgerSnapshot.Row> rows =
         context.target().sample().stream().flatMap(node -> node.ledger().rows().stream()).toList();
     return new Sample(context.time().loop().nanos(), usages, new EmulationAudit(

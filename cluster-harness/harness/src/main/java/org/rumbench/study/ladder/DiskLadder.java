@@ -17,33 +17,48 @@ import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.MethodChoice;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.result.BlockInterval;
+import org.rumbench.result.Phase;
 import org.rumbench.storage.sim.Device;
 import org.rumbench.storage.sim.DeviceModel;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Fits a ladder to the modelled disk: its rates, the length of its steps, the burst of a scale model, and the rate
-/// limit of background work. No rule depends on a design or on a result.
+/// limit of background work. With a probe, [DiskSteps] then measures the rates.
 final class DiskLadder {
   static final Key<Boolean> ON = Key.bool("ladder.fitDevice", false,
-      "unless they are set, derive rate.base and the seconds of each step from the device and the workload, and "
-          + "scale the device's burst down with data below 1 GB").with(Key.Trait.SWITCH);
+      "unless they are set, derive rate.base and the seconds of each step from the closed loop named probe, or else "
+          + "from the device and the workload, and scale the device's burst down with data below 1 GB")
+      .with(Key.Trait.SWITCH);
   static final Key<Double> OVERWRITES = Key.decimal("ladder.overwrites", "3",
       "writes of each step, as a multiple of the records; a workload with under 25 % writes has the operations of "
-          + "one with 25 %").within(0, 1_000).onlyIf(ON);
+          + "one with 25 %. After a probe, 12 for the common step unless set, and at most 3 for the others")
+      .within(0, 1_000).onlyIf(ON);
   static final Key<Double> BACKGROUND_SHARE = Key.decimal("ladder.backgroundShare", "0",
-      "limit the reads of compaction, merges and value-log GC to this fraction of the device's bandwidth; 0: no "
-          + "limit").within(0, 1).onlyIf(ON);
+      "limit the reads of compaction, merges and value-log GC to this fraction of what the device moves at its "
+          + "tighter limit; 0: no limit").within(0, 1).onlyIf(ON);
 
   static final String COMMON = "common";
-  static final Key<String> STEPS = Key.choice("ladder.steps", "all", List.of("all", COMMON),
-      "common: run only the common step, which is the phase run; the default on an emulated disk").onlyIf(ON);
+  static final String OWN = "own";
+  static final Key<String> STEPS = Key.choice("ladder.steps", "all", List.of("all", OWN, COMMON),
+      "all: every step at a common rate; own: the common step, which is the phase run, and the steps at a rateShare "
+          + "of the design's capacity, the default after a probe; common: only that step, the default on an emulated "
+          + "disk").onlyIf(ON);
+
+  /// The closed loop that finds what limits a design, and roughly at which load.
+  static final String PROBE = "probe";
+  /// The step that measures that load for the base rate. An overloaded design writes less than one that keeps up.
+  static final String GAUGE = "gauge";
+  /// Two for each block of the interval.
+  static final long MIN_SECONDS = 2 * BlockInterval.BLOCKS;
 
   private static final double FULL_SCALE_BYTES = 1e9;
-  /// The base rate is that at which a reference store uses this share of the disk. That store reads the disk once per
-  /// get, and like a leveled tree writes each byte seven times and reads it six times, in requests of 128 KiB.
-  private static final double BASE_UTILISATION = 2 / 3.0;
+  /// The base rate is this share of the first design's capacity, or without a probe of that of a reference store.
+  static final double BASE_UTILISATION = 2 / 3.0;
+  /// That store reads the disk once per get, and like a leveled tree writes each byte seven times and reads it six
+  /// times, in requests of 128 KiB.
   private static final double MOVED_BYTES_PER_BYTE = 13;
   private static final double REQUEST_BYTES = 128 << 10;
   /// The simulated CPU saturates near this rate, before a fast disk does.
@@ -51,6 +66,17 @@ final class DiskLadder {
   private static final double MIN_WRITE_SHARE = 0.25;
   /// Three overwrites of so many records give the interval of a p99 its samples.
   private static final double MIN_RECORDS = 13_600;
+  /// Each block of the common step then spans whole cycles of value-log GC and of size-tiered compaction.
+  private static final String COMMON_OVERWRITES = "12";
+  private static final String DILATED_OVERWRITES = "1.5";
+  private static final double GAUGE_OVERWRITES = 0.5;
+  private static final double OWN_OVERWRITES = 2;
+  private static final double OTHER_OVERWRITES = 3;
+  /// With it, two cores keep up with three nodes.
+  private static final String DILATION = "10";
+  /// The probe lasts as long as the disk takes to move the data so often.
+  private static final double PROBE_PASSES = 2;
+  private static final double PROBE_IN_FLIGHT = 64;
   private static final Pattern RATE_LIMIT = Pattern.compile("engine\\.[^.*]+\\.(compaction|merge)BytesPerSecond");
 
   private final Configuration settings;
@@ -72,13 +98,30 @@ final class DiskLadder {
     return ON.in(settings) && STEPS.in(settings).equals(COMMON);
   }
 
+  /// Whether its steps leave out a phase.
+  static boolean omits(Configuration settings, PhasePlan phase) {
+    if (!ON.in(settings) || phase.name().equals(Phase.RUN)
+        || (List.of(PROBE, GAUGE).contains(phase.name()) && hasProbe(settings))) {
+      return false;
+    }
+    boolean isOwn = hasProbe(settings) && !phase.isClosed(settings) && !CommonRate.applies(settings, phase);
+    return STEPS.in(settings).equals(COMMON) || isOwn != STEPS.in(settings).equals(OWN);
+  }
+
+  static boolean hasProbe(Configuration settings) {
+    return ON.in(settings) && "closed".equals(settings.texts().get(PROBE + ".arrival"));
+  }
+
+  boolean hasProbe() {
+    return hasProbe(settings);
+  }
+
   Map<String, String> defaults(List<PhasePlan> phases) {
-    Map<String, String> defaults = new TreeMap<>();
-    double baseRate = settings.doubleOf(CommonRate.BASE) > 0 ? settings.doubleOf(CommonRate.BASE) : baseRate();
-    defaults.put(CommonRate.BASE, Long.toString(Math.round(baseRate)));
+    Map<String, String> defaults = new TreeMap<>(hasProbe() ? ofProbe() : Map.of());
+    defaults.put(hasProbe() ? CommonRate.FORECAST.name() : CommonRate.BASE, Long.toString(Math.round(baseRate())));
     for (PhasePlan phase : phases) {
-      if (CommonRate.applies(settings, phase)) {
-        defaults.put(phase.name() + ".seconds", Long.toString(seconds(CommonRate.of(settings, phase, baseRate))));
+      if (CommonRate.applies(settings, phase) || (hasProbe() && !phase.isClosed(settings))) {
+        defaults.put(phase.name() + ".seconds", Long.toString(plannedSeconds(phase)));
       }
     }
     if (Emulation.isOn(settings)) {
@@ -95,8 +138,30 @@ final class DiskLadder {
     return defaults;
   }
 
-  /// With two significant digits.
+  private Map<String, String> ofProbe() {
+    double nodeBytes = spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings);
+    long inFlight = (long) Math.ceil(PROBE_IN_FLIGHT / Math.sqrt(PhaseWork.costInGets(spec, spec.mix())));
+    Map<String, String> defaults = new TreeMap<>(Map.of(STEPS.name(), OWN, OVERWRITES.name(), COMMON_OVERWRITES,
+        PROBE + ".seconds", Long.toString(Math.max(2, Math.round(PROBE_PASSES * nodeBytes / fullBytesPerSecond()))),
+        PROBE + ".inFlight", Long.toString(inFlight)));
+    if (Emulation.isOn(settings)) {
+      defaults.putAll(
+          Map.of(Emulation.DILATION.name(), DILATION, OVERWRITES.name(), DILATED_OVERWRITES, "floor", "false"));
+    }
+    return defaults;
+  }
+
+  /// The given one, or else that of the reference store, with two significant digits.
   private double baseRate() {
+    if (settings.doubleOf(CommonRate.BASE) > 0) {
+      return settings.doubleOf(CommonRate.BASE);
+    }
+    double rate = BASE_UTILISATION * Math.min(referenceLoad(), MAX_OPERATIONS_PER_SECOND);
+    return Math.max(1, BigDecimal.valueOf(rate).round(new MathContext(2)).doubleValue());
+  }
+
+  /// The load at which the reference store fills the disk.
+  private double referenceLoad() {
     double recordBytes = spec.loadedBytes() / (double) spec.insertCount();
     double rows = (spec.minScanLength() + (double) spec.maxScanLength()) / 2;
     double writingNodeShare = 1 / MemoryBudget.nodesPerCopy(settings);
@@ -107,19 +172,36 @@ final class DiskLadder {
     double bytes = reads * (recordBytes + Device.PAGE_BYTES)
         + readingNodeShare * share(OperationType.SCAN) * rows * recordBytes
         + writingNodeShare * writeShare() * MOVED_BYTES_PER_BYTE * recordBytes;
-    double saturation = Math.min(device.readIops() / (reads + bytes / REQUEST_BYTES), bytesPerSecond() / bytes);
-    double rate = BASE_UTILISATION * Math.min(saturation, MAX_OPERATIONS_PER_SECOND);
-    return Math.max(1, BigDecimal.valueOf(rate).round(new MathContext(2)).doubleValue());
+    return Math.min(device.readIops() / (reads + bytes / REQUEST_BYTES), bytesPerSecond() / bytes);
   }
 
-  /// At least two for each block of the interval, and the same for each.
-  private long seconds(double rate) {
-    return BlockInterval.BLOCKS * Math.max(2, (long) Math.ceil(operationsPerStep() / rate / BlockInterval.BLOCKS));
+  /// The duration in the plan. After a probe it is a forecast, which no rate that is chosen later changes.
+  long plannedSeconds(PhasePlan phase) {
+    if (!hasProbe()) {
+      return seconds(phase, CommonRate.of(settings, phase, baseRate()));
+    }
+    String share = CommonRate.applies(settings, phase) ? CommonRate.SHARE : ".rateShare";
+    return seconds(phase, settings.doubleOf(phase.name() + share) * CommonRate.FORECAST.in(settings));
   }
 
-  private double operationsPerStep() {
-    double writes = MethodChoice.ALLOWANCE * OVERWRITES.in(settings) * Math.max(MIN_RECORDS, (double) spec.records());
-    return writes / Math.max(MIN_WRITE_SHARE, writeShare());
+  /// The same for each block of the interval.
+  long seconds(PhasePlan phase, double rate) {
+    long blockSeconds = (long) Math.ceil(operations(phase) / Math.max(1, rate) / BlockInterval.BLOCKS);
+    return Math.max(MIN_SECONDS, BlockInterval.BLOCKS * blockSeconds);
+  }
+
+  private double operations(PhasePlan phase) {
+    double records = Math.max(MIN_RECORDS, (double) spec.records());
+    if (!hasProbe()) {
+      return MethodChoice.ALLOWANCE * OVERWRITES.in(settings) * records / Math.max(MIN_WRITE_SHARE, writeShare());
+    }
+    double most = phase.name().equals(Phase.RUN) && writeShare() > 0 ? Double.POSITIVE_INFINITY
+        : CommonRate.applies(settings, phase) ? OTHER_OVERWRITES
+        : phase.name().equals(GAUGE) ? GAUGE_OVERWRITES
+        : OWN_OVERWRITES;
+    // No workload takes longer than one that is half writes.
+    return Math.min(most, OVERWRITES.in(settings)) * records / Math.max(0.5, writeShare())
+        / PhaseWork.costInGets(spec, spec.mix());
   }
 
   private double writeShare() {
@@ -134,8 +216,13 @@ final class DiskLadder {
     return (double) Math.min(device.readBytesPerSecond(), device.writeBytesPerSecond());
   }
 
+  /// What the large requests of background work move at the tighter of the two limits.
+  private double fullBytesPerSecond() {
+    return Math.min(bytesPerSecond(), REQUEST_BYTES * Math.min(device.readIops(), device.writeIops()));
+  }
+
   private long limitBytesPerSecond() {
-    return Math.max(1, Math.round(BACKGROUND_SHARE.in(settings) * bytesPerSecond()));
+    return Math.max(1, Math.round(BACKGROUND_SHARE.in(settings) * fullBytesPerSecond()));
   }
 
   /// Whether the rate limit was asked for, but the design has no option for it.
@@ -162,9 +249,16 @@ final class DiskLadder {
     Map<String, String> lines = new TreeMap<>();
     scaleModel(scale(), DeviceSettings.BURST.in(settings))
         .ifPresent(text -> lines.put("notice", "this is " + text + "; --data 1GB is the full scale"));
+    if (hasProbe()) {
+      lines.put("steps", "their rates and durations follow from the disk's utilisation; unless it is set, the base "
+          + "rate is two thirds of the first design's capacity");
+    }
+    if (settings.target().hasVirtualTime() && referenceLoad() > MAX_OPERATIONS_PER_SECOND) {
+      lines.put("notice: the simulated CPU may saturate before the disk", "rates are then not compared");
+    }
     if (hasOnlyCommonStep(settings)) {
-      lines.put("notice: only the common step runs", "--set " + STEPS + "=all finds each design's highest rate");
-    } else {
+      lines.put("notice: only the common step runs", "--set " + STEPS + "=all adds the whole ladder");
+    } else if (!STEPS.in(settings).equals(OWN)) {
       lines.put("notice: the time counts every step", "a saturated design skips the higher steps");
     }
     if (BACKGROUND_SHARE.isOn(settings)) {
@@ -173,10 +267,11 @@ final class DiskLadder {
           + "; all but Bitcask and RocksDB lift it when they fall far behind");
     }
     if (share(OperationType.INSERT) > 0) {
-      double growth = operationsPerStep() * share(OperationType.INSERT) / spec.records();
-      lines.put("notice: higher steps have more data", "each inserts " + Units.number(growth) + " times the load");
+      double growth = operations(PhasePlan.run()) * share(OperationType.INSERT) / spec.records();
+      lines.put("notice: later steps have more data",
+          "the common one inserts " + Units.number(growth) + " times the load");
     }
-    if (2 * MemoryBudget.bytes(settings) > spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings)) {
+    if (!hasProbe() && 2 * MemoryBudget.bytes(settings) > spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings)) {
       lines.put("notice: the steps may not fill the disk", "their rates assume that every get reads from it");
     }
     return lines;

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.LoadInterval;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.OfferedRate;
 import org.rumbench.analysis.RateBounds;
@@ -27,9 +29,16 @@ final class DiskLadderView {
   static final String UNLIMITED = "lacksRateLimit";
   static final String ONLY_COMMON_STEP = "onlyCommonStep";
 
+  private static final String LOAD_NOTE = "The load that fills the disk is the offered rate of the common step over "
+      + "the disk's utilisation, at that step's space. With more space, a design can take more. ";
+
   private static final List<Metric> COLUMNS = List.of(
       Metric.stored(LadderStudy.MAX_RATE), Metric.READ_P99, Metric.READ_P999, Metric.WRITE_P99,
       Metric.stored(DeviceStudy.UTILIZATION.inPhase(Phase.RUN)), Metric.stored(LadderStudy.SPACE));
+
+  private static final Metric LOAD = Metric.stored(LadderStudy.DISK_LOAD);
+  private static final List<Metric> LOAD_COLUMNS =
+      List.of(LOAD, Metric.stored(LadderStudy.DISK_LOAD_SPACE), Metric.READ_P99, Metric.WRITE_P99);
 
   private DiskLadderView() {}
 
@@ -48,18 +57,54 @@ final class DiskLadderView {
 
   static StudyView of(List<CellSummary> summaries) {
     List<CellSummary> measured = summaries.stream().filter(each -> each.shown().isComplete()).toList();
+    if (measured.stream().anyMatch(each -> each.estimate(LOAD).isPresent())) {
+      return ofLoads(summaries, measured);
+    }
     boolean isOneStep = measured.stream().allMatch(DiskLadderView::hasOnlyCommonStep);
     List<StudyView.Block> blocks = isOneStep
         ? List.of(new StudyView.Headline(COLUMNS.subList(1, COLUMNS.size())), LadderView.steps(measured))
         : blocksOfAllSteps(summaries, measured);
-    CellSummary first = measured.getFirst();
-    String scale = DiskLadder.scaleModel(observed(first, SCALE), observed(first, BURST_MILLIS))
-        .map(text -> " This is " + text + ".").orElse("");
     String finding = (isOneStep ? tails(measured) : rates(measured))
-        + SlowReads.sentence(measured) + scale + LadderView.caveats(measured)
-        + (hasInserts(first) ? " Inserts grow the data from step to step." : "")
-        + LadderView.caveat(measured, "Has no rate limit to set", each -> observed(each, UNLIMITED) > 0);
+        + SlowReads.sentence(measured) + scale(measured) + LadderView.caveats(measured) + setUp(measured);
     return new StudyView(LadderStudy.NAME, LadderView.TITLE, finding, true, blocks);
+  }
+
+  /// Runs of earlier releases did not measure that load.
+  private static StudyView ofLoads(List<CellSummary> summaries, List<CellSummary> measured) {
+    List<StudyView.Block> blocks = new ArrayList<>(curves(measured));
+    blocks.add(new StudyView.MetricTable("The load that fills the disk, and the common step", summaries, LOAD_COLUMNS));
+    blocks.add(new StudyView.Labels("limited by", DiskLadderView::limitOf));
+    blocks.add(LadderView.steps(measured));
+    blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of("Offered rates", summaries,
+        List.of(LadderStudy.MAX_RATE, LadderStudy.RATE_AT_TARGET, LadderStudy.SUSTAINED_RATE, RateBounds.LOW,
+            RateBounds.HIGH, LadderStudy.SPACE, LoadInterval.LOW, LoadInterval.HIGH))));
+    blocks.add(new StudyView.Note(LOAD_NOTE + LadderView.NOTE + LadderView.caveats(measured)));
+    List<CellSummary> firstPoint =
+        measured.stream().filter(each -> each.sweep().equals(measured.getFirst().sweep())).toList();
+    String finding = values(firstPoint, LOAD, "op/s that fill the disk") + SlowReads.sentence(measured)
+        + scale(measured) + setUp(measured);
+    return new StudyView(LadderStudy.NAME, LadderView.TITLE, finding, true, blocks);
+  }
+
+  private static String limitOf(CellSummary summary) {
+    return Optional.ofNullable(summary.shown().studyResults().get(LadderStudy.NAME)).map(StudyResult::observations)
+        .flatMap(observations -> DiskLoad.of(Ladder.of(summary.shown(), observations), observations))
+        .map(load -> load.limit().words).orElse("");
+  }
+
+  private static String scale(List<CellSummary> measured) {
+    return DiskLadder.scaleModel(observed(measured.getFirst(), SCALE), observed(measured.getFirst(), BURST_MILLIS))
+        .map(text -> " This is " + text + ".").orElse("");
+  }
+
+  private static String setUp(List<CellSummary> measured) {
+    return (hasInserts(measured.getFirst()) ? " Inserts grow the data from step to step." : "")
+        + LadderView.caveat(measured, "Has no rate limit to set", each -> observed(each, UNLIMITED) > 0);
+  }
+
+  private static List<StudyView.Curves> curves(List<CellSummary> measured) {
+    return LadderView.CHARTS.stream().map(chart -> LadderView.curves(chart, measured, Floor.none()))
+        .filter(curves -> curves.lines().stream().anyMatch(line -> !line.points().isEmpty())).toList();
   }
 
   private static boolean hasInserts(CellSummary summary) {
@@ -68,10 +113,7 @@ final class DiskLadderView {
   }
 
   private static List<StudyView.Block> blocksOfAllSteps(List<CellSummary> summaries, List<CellSummary> measured) {
-    List<StudyView.Block> blocks = new ArrayList<>();
-    LadderView.CHARTS.stream().map(chart -> LadderView.curves(chart, measured, Floor.none()))
-        .filter(curves -> curves.lines().stream().anyMatch(line -> !line.points().isEmpty()))
-        .forEach(blocks::add);
+    List<StudyView.Block> blocks = new ArrayList<>(curves(measured));
     blocks.add(LadderView.steps(measured));
     blocks.add(new StudyView.MetricTable("Highest rate, and the common step", summaries, COLUMNS));
     blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of("Offered rates", summaries,

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Units;
+import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
@@ -23,7 +24,7 @@ record Ladder(List<Step> steps, double percentile, double targetNanos) {
   static final String PERCENTILE = "percentile";
   static final String TARGET_NANOS = "targetNanos";
   /// Starts the observation with a step's nominal rate. Its phase has the rate that the random schedule came to.
-  static final String RATE = "rate.";
+  static final String RATE = CommonRate.OBSERVED;
 
   /// A backlog within this factor of its limit may be on the other side with another seed. So may a percentile without
   /// an interval.
@@ -72,7 +73,10 @@ record Ladder(List<Step> steps, double percentile, double targetNanos) {
   /// With `doubt` 1 or -1, every uncertain value is taken at its worse or its better end.
   private Verdict judge(Step step, int doubt) {
     // One pause can overload a step or cost a write, so at best those count only through the percentile.
-    if ((doubt >= 0 && !step.isSustained()) || step.load.hasGrowingBacklog(Math.pow(CLEAR_FACTOR, -doubt))) {
+    // On a disk whose use is known, a backlog alone is no clear miss: a design can buy more load with more space.
+    boolean isBacklogClear = doubt >= 0 || Double.isNaN(step.load.utilisation());
+    if ((doubt >= 0 && !step.isSustained())
+        || (isBacklogClear && step.load.hasGrowingBacklog(Math.pow(CLEAR_FACTOR, -doubt)))) {
       return Verdict.MISSED;
     }
     List<LatencySummary> responses = step.responses();

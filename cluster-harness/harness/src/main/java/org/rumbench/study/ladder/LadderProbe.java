@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ final class LadderProbe implements Probe {
 
   private final StudyContext context;
   private final Map<String, Double> observations = new HashMap<>();
+  private final Optional<DiskSteps> disk;
   private double saturatedRate = Double.POSITIVE_INFINITY;
   /// The mean over each step, with all copies.
   private final Map<String, Double> liveBytesByStep = new HashMap<>();
@@ -51,6 +53,7 @@ final class LadderProbe implements Probe {
 
   LadderProbe(StudyContext context, double percentile, double targetNanos) {
     this.context = context;
+    this.disk = DiskLadder.of(context.settings()).map(ladder -> new DiskSteps(context, ladder, observations));
     observations.put(Ladder.PERCENTILE, percentile);
     observations.put(Ladder.TARGET_NANOS, targetNanos);
     DiskLadder.of(context.settings()).ifPresent(ladder -> observations.putAll(Map.of(
@@ -66,14 +69,21 @@ final class LadderProbe implements Probe {
   }
 
   @Override
+  public Optional<Step> step(String phase, double plannedOperationsPerSecond) {
+    return disk.flatMap(steps -> steps.step(phase, plannedOperationsPerSecond));
+  }
+
+  @Override
   public void beforePhase(String phase) {
     liveBytesBefore = liveBytes();
     runningStep = phase;
+    disk.ifPresent(DiskSteps::beforePhase);
   }
 
   /// Simulated files are in the heap, and a backlog can fill it. A full compaction then needs one more copy.
   @Override
   public void onSecond(DrivenSecond second) {
+    disk.ifPresent(DiskSteps::onSecond);
     if (runningStep.isEmpty() || !context.settings().target().hasVirtualTime()) {
       return;
     }
@@ -95,6 +105,7 @@ final class LadderProbe implements Probe {
   @Override
   public void afterPhase(PhaseResult result) {
     runningStep = "";
+    disk.ifPresent(steps -> steps.afterPhase(result, answeredLessThan(SATURATED_FRACTION, result)));
     if (result.phase() instanceof DrivenPhase.Run step) {
       observations.put(Ladder.RATE + step.name(), step.arrivals().ratePerSecond());
       liveBytesByStep.put(step.name(), (liveBytesBefore + liveBytes()) / 2);
@@ -115,7 +126,7 @@ final class LadderProbe implements Probe {
         && result.totals().answeredInWindow() < fraction * result.totals().offered();
   }
 
-  /// Overload explains timeouts and shed requests, but not errors.
+  /// Overload explains timeouts, shed requests and congested connections, but not errors.
   @Override
   public OptionalLong unexplainedFailures(PhaseResult result) {
     return answeredLessThan(Phase.SUSTAINED_FRACTION, result)
@@ -126,7 +137,7 @@ final class LadderProbe implements Probe {
 
   private static boolean isError(OperationOutcome outcome) {
     return switch (outcome) {
-      case FAILED, UNAVAILABLE, UNSUPPORTED, TOO_LARGE -> true;
+      case FAILED, UNSUPPORTED, TOO_LARGE -> true;
       default -> false;
     };
   }
@@ -145,6 +156,7 @@ final class LadderProbe implements Probe {
     Ladder.of(cell, observations).steps().forEach(step -> observe(step.phase(), timeline));
     countLargestCompactions(cell);
     List<Mark> marks = new ArrayList<>(withoutOwnDelays(cell));
+    disk.flatMap(DiskSteps::mark).ifPresent(marks::add);
     for (Ladder.Step step : Ladder.of(cell, observations).steps()) {
       String name = step.phase().name();
       if (name.equals(fullStep)) {
@@ -209,7 +221,8 @@ final class LadderProbe implements Probe {
   /// Above half of the design's throughput, threads are late because of the load that the ladder is there to apply.
   /// CPU use by other processes remains a disturbance.
   private List<Mark> withoutOwnDelays(Cell cell) {
-    double busyRate = cell.closedLoop().map(Phase::sustainedOperationsPerSecond).orElse(saturatedRate) / 2;
+    double busyRate = cell.closedLoop().filter(_ -> disk.isEmpty()).map(Phase::sustainedOperationsPerSecond)
+        .orElse(saturatedRate) / 2;
     List<String> busy = Ladder.of(cell, observations).steps().stream().filter(step -> step.rate() > busyRate)
         .map(step -> step.phase().name()).toList();
     return cell.marks().stream()

@@ -1,11 +1,14 @@
 package org.rumbench.study.ladder;
 
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.LoadInterval;
 import org.rumbench.analysis.RateBounds;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
@@ -44,6 +47,11 @@ public final class LadderStudy implements Study {
   static final MetricSpec SPACE = MetricSpec.of(
       "ladder.space", "Mean space", "×", Direction.LOWER, MetricKind.TIMED).inPhase(Phase.RUN);
 
+  static final MetricSpec DISK_LOAD = MetricSpec.of(
+      LoadInterval.KEY, "Load that fills the disk", "op/s", Direction.HIGHER, MetricKind.TIMED).inPhase(Phase.RUN);
+  static final MetricSpec DISK_LOAD_SPACE = MetricSpec.of(
+      "ladder.disk-load-space", "Mean space", "×", Direction.LOWER, MetricKind.TIMED).inPhase(Phase.RUN);
+
   private static final double MAX_IN_FLIGHT = 65_536;
   private static final double MAX_IN_FLIGHT_BYTES = 64e6;
 
@@ -63,7 +71,8 @@ public final class LadderStudy implements Study {
 
   @Override
   public List<MetricSpec> metrics() {
-    return List.of(RATE_AT_TARGET, SUSTAINED_RATE, MAX_RATE, RateBounds.LOW, RateBounds.HIGH, SPACE);
+    return List.of(RATE_AT_TARGET, SUSTAINED_RATE, MAX_RATE, RateBounds.LOW, RateBounds.HIGH, SPACE, DISK_LOAD,
+        LoadInterval.LOW, LoadInterval.HIGH, DISK_LOAD_SPACE);
   }
 
   @Override
@@ -74,7 +83,7 @@ public final class LadderStudy implements Study {
 
   @Override
   public boolean omits(Configuration settings, PhasePlan phase) {
-    return DiskLadder.hasOnlyCommonStep(settings) && !phase.name().equals(Phase.RUN);
+    return DiskLadder.omits(settings, phase);
   }
 
   @Override
@@ -95,7 +104,7 @@ public final class LadderStudy implements Study {
 
   /// Stalled writes keep their places in the driver until they time out. If those were all, reads would wait there.
   private static long inFlight(Configuration settings, PhasePlan step) {
-    double untilTimeout = CommonRate.isPending(settings, step)
+    double untilTimeout = CommonRate.isPending(settings, step) || step.takesShare(settings)
         ? MAX_IN_FLIGHT
         : CommonRate.of(settings, step, settings.doubleOf(CommonRate.BASE)) * StoreKeys.TIMEOUT.in(settings) / 1e3;
     double fitting = MAX_IN_FLIGHT_BYTES / ExperimentPlan.workload(settings).shape().greatestBytes();
@@ -104,7 +113,10 @@ public final class LadderStudy implements Study {
 
   @Override
   public Optional<StudyPlan> plan(Configuration settings) {
-    Set<StudyPlan.Need> needs = Set.of(StudyPlan.Need.OWN_SCHEDULE, StudyPlan.Need.GENERATED_WORKLOAD);
+    Set<StudyPlan.Need> needs = EnumSet.of(StudyPlan.Need.OWN_SCHEDULE, StudyPlan.Need.GENERATED_WORKLOAD);
+    if (DiskLadder.hasProbe(settings)) {
+      needs.add(StudyPlan.Need.OWN_RATES);
+    }
     return DiskLadder.of(settings).map(ladder -> new StudyPlan(DiskLadder.ON, needs, ladder.lines(), null))
         .or(() -> StudyPlan.of(TARGET, StudyPlan.Need.OWN_SCHEDULE));
   }
@@ -119,7 +131,8 @@ public final class LadderStudy implements Study {
     List<PhasePlan> steps = phases.stream().filter(phase -> !phase.isClosed(settings)).toList();
     TARGET.require(!steps.isEmpty(), settings, "the experiment has no open-loop phase; add one for each step");
     for (PhasePlan step : steps) {
-      if (!CommonRate.applies(settings, step) && settings.doubleOf(step.name() + ".rate") == 0) {
+      if (!CommonRate.applies(settings, step) && settings.doubleOf(step.name() + ".rate") == 0
+          && !DiskLadder.hasProbe(settings)) {
         throw new UserException("phase " + step.name() + " of the ladder would offer each design another rate; set "
             + step.name() + ".rate or " + step.name() + CommonRate.SHARE);
       }
@@ -148,6 +161,17 @@ public final class LadderStudy implements Study {
   @Override
   public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
     Ladder ladder = Ladder.of(cell, observations);
+    List<MetricValue> values = new ArrayList<>(ofSteps(ladder, observations));
+    DiskLoad.of(ladder, observations).ifPresent(load -> {
+      values.add(new MetricValue(DISK_LOAD, load.operationsPerSecond()));
+      values.add(new MetricValue(DISK_LOAD_SPACE, load.step().load().space()));
+      load.interval().ifPresent(ends -> values.addAll(
+          List.of(new MetricValue(LoadInterval.LOW, ends.low()), new MetricValue(LoadInterval.HIGH, ends.high()))));
+    });
+    return values;
+  }
+
+  private static List<MetricValue> ofSteps(Ladder ladder, Map<String, Double> observations) {
     MetricValue space = new MetricValue(SPACE, StepLoad.of(Phase.RUN, observations).space());
     if (observations.getOrDefault(DiskLadderView.ONLY_COMMON_STEP, 0.0) > 0) {
       return List.of(space); // One step finds no highest rate.

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
@@ -33,6 +34,8 @@ final class LadderView {
       + "compaction backlog does not grow. It meets the target if every operation type does too. Rates between the "
       + "steps are not measured; 0 means that every step missed. Curves omit steps that were not sustained, and "
       + "percentiles with fewer than ten samples beyond them.";
+
+  private static final int MAX_TICKS = 6;
 
   record Chart(Metric metric, OperationGroup group, double percentile) {
     Optional<Estimate> of(Phase phase) {
@@ -79,12 +82,14 @@ final class LadderView {
         rows.add(List.of(Headlines.timed(summary.name()), number(step.rate()),
             number(Metric.READ_P99.ofPhase(step.phase()).orElse(Double.NaN)),
             number(Metric.WRITE_P99.ofPhase(step.phase()).orElse(Double.NaN)),
-            number(step.load().space()), number(step.load().largestCompactions()),
+            number(100 * step.load().utilisation()), number(step.load().space()),
+            number(step.load().largestCompactions()),
             summary.shown().hasBypassedDisk() ? BYPASSED : result(ladder, step)));
       }
     }
     return new StudyView.TextRows("Steps of the first repeat",
-        List.of("design", "op/s", "read p99, ms", "update p99, ms", "space", "largest compactions", "result"), rows);
+        List.of("design", "op/s", "read p99, ms", "update p99, ms", "disk, %", "space", "largest compactions",
+            "result"), rows);
   }
 
   private static String number(double value) {
@@ -128,7 +133,7 @@ final class LadderView {
         + caveat(summaries, "Too few samples to judge a higher rate",
             each -> ladders(each).anyMatch(Ladder::hasHigherUnjudged))
         + caveat(summaries, "Never overloaded, so the limit may be higher",
-            each -> !DiskLadderView.hasOnlyCommonStep(each)
+            each -> !DiskLadderView.hasOnlyCommonStep(each) && each.estimate(LadderStudy.DISK_LOAD).isEmpty()
                 && ladders(each).flatMap(ladder -> ladder.steps().stream()).allMatch(Ladder.Step::isSustained))
         + caveat(summaries, "A step missed the largest compactions, so a longer one may have a worse tail",
             each -> ladders(each).anyMatch(Ladder::missesLargestCompactions))
@@ -150,32 +155,49 @@ final class LadderView {
     point.stream().flatMap(LadderView::ladders).flatMap(ladder -> ladder.steps().stream())
         .filter(Ladder.Step::isSustained).forEach(step -> phases.put(step.rate(), step.phase().name()));
     List<StudyView.Line> lines = new ArrayList<>();
-    for (CellSummary summary : point) {
-      SortedMap<Double, Estimate> points = new TreeMap<>();
-      phases.forEach((rate, name) -> {
-        double[] values = ladders(summary).flatMap(ladder -> ladder.steps().stream())
-            .filter(step -> step.rate() == rate && step.phase().name().equals(name) && step.isSustained())
-            .flatMap(step -> chart.of(step.phase()).stream())
-            .mapToDouble(Estimate::median).toArray();
-        // The median of only those repeats that kept up would flatter the design.
-        if (values.length == summary.measured().size()) {
-          points.put(rate, chart.metric.aggregate(values));
-        }
-      });
-      lines.add(new StudyView.Line(summary.name(), summary.design(), points));
-    }
+    point.forEach(summary -> lines.add(new StudyView.Line(summary.name(), summary.design(), points(chart, summary))));
     SortedMap<Double, Estimate> noop = new TreeMap<>();
     phases.forEach((rate, name) -> floor.openLoop(name).flatMap(chart::of).ifPresent(value -> noop.put(rate, value)));
     boolean isDisturbed = phases.values().stream().flatMap(name -> floor.warnings(name).stream())
         .anyMatch(mark -> mark.kind() == MarkKind.DISTURBED);
-    lines.add(new StudyView.Line("floor (no storage)" + (isDisturbed ? ", disturbed" : ""), "floor", noop));
-    SortedMap<Double, String> ticks = new TreeMap<>();
-    for (int quarter = 0; quarter <= 4; quarter++) {
-      double rate = (phases.isEmpty() ? 1 : phases.lastKey()) * quarter / 4;
-      ticks.put(rate, Units.number(rate));
+    if (!noop.isEmpty()) {
+      lines.add(new StudyView.Line("floor (no storage)" + (isDisturbed ? ", disturbed" : ""), "floor", noop));
+    }
+    SortedMap<Double, String> ticks = ticks(phases.isEmpty() ? 1 : phases.lastKey());
+    Ladder ladder = ladders(point.getFirst()).findFirst().orElseThrow();
+    if (ladder.percentile() == chart.percentile && lines.stream().anyMatch(line -> !line.points().isEmpty())) {
+      Estimate target = new Estimate(ladder.targetNanos() / 1e6, null, null, 1);
+      lines.add(new StudyView.Line("target", "target", new TreeMap<>(Map.of(0.0, target, ticks.lastKey(), target))));
     }
     String title = chart.metric.title() + (point.getFirst().shown().isSimulated() ? " (modelled)" : "")
         + (point.getFirst().shown().hasEmulatedDisk() ? " (emulated)" : "");
     return new StudyView.Curves(title, "offered rate, op/s", ticks, "ms", true, lines);
+  }
+
+  /// A point for each step that all repeats sustained: the median of only those that kept up would flatter the design.
+  private static SortedMap<Double, Estimate> points(Chart chart, CellSummary summary) {
+    SortedMap<Double, Estimate> points = new TreeMap<>();
+    for (List<Ladder.Step> repeats : ladders(summary).flatMap(ladder -> ladder.steps().stream())
+        .filter(Ladder.Step::isSustained).collect(Collectors.groupingBy(step -> step.phase().name())).values()) {
+      double[] values = repeats.stream().flatMap(step -> chart.of(step.phase()).stream())
+          .mapToDouble(Estimate::median).toArray();
+      if (values.length == summary.measured().size()) {
+        points.put(repeats.stream().mapToDouble(Ladder.Step::rate).average().orElseThrow(),
+            chart.metric.aggregate(values));
+      }
+    }
+    return points;
+  }
+
+  /// Round rates from 0 to at least `highest`.
+  private static SortedMap<Double, String> ticks(double highest) {
+    double decade = Math.pow(10, Math.floor(Math.log10(highest / MAX_TICKS)));
+    double step = DoubleStream.of(1, 2, 5, 10).map(lead -> lead * decade)
+        .filter(each -> MAX_TICKS * each >= highest).findFirst().orElseThrow();
+    SortedMap<Double, String> ticks = new TreeMap<>();
+    for (int tick = 0; (tick - 1) * step < highest; tick++) {
+      ticks.put(tick * step, Units.number(tick * step));
+    }
+    return ticks;
   }
 }

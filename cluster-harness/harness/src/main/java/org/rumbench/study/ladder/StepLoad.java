@@ -11,7 +11,9 @@ import org.rumbench.result.AgedStore;
 /// @param missedWrites       replica writes that were refused or expired, or whose outcome is unknown
 /// @param space              mean allocated bytes over the live data; NaN if unknown
 /// @param largestCompactions how many of the design's largest began on a node; NaN if unknown
-record StepLoad(double backlogGrowth, double missedWrites, double space, double largestCompactions) {
+/// @param utilisation        the used fraction of a modelled disk; NaN if unknown
+record StepLoad(
+    double backlogGrowth, double missedWrites, double space, double largestCompactions, double utilisation) {
   /// Each starts the name of an observation, which ends with the step's.
   static final String BACKLOG = "backlogGrowth.";
   static final String MISSED = "missedWrites.";
@@ -27,7 +29,8 @@ record StepLoad(double backlogGrowth, double missedWrites, double space, double 
   static StepLoad of(String step, Map<String, Double> observations) {
     return new StepLoad(
         observations.getOrDefault(BACKLOG + step, Double.NaN), observations.getOrDefault(MISSED + step, 0.0),
-        observations.getOrDefault(SPACE + step, Double.NaN), observations.getOrDefault(COMPACTIONS + step, Double.NaN));
+        observations.getOrDefault(SPACE + step, Double.NaN), observations.getOrDefault(COMPACTIONS + step, Double.NaN),
+        DiskLoad.utilisation(step, observations));
   }
 
   /// A backlog is a sawtooth, so this compares its troughs in the thirds of a step that wrote `overwrites` times the

@@ -41,6 +41,7 @@ enum Counter {
 typedef struct {
   long bytes_per_second[2], iops[2], latency_nanos[2]; // By Direction.
   long sync_nanos, burst_nanos, write_back_bytes, write_back_depth, dirty_limit_bytes;
+  long dilation; // How many times slower than the machine's its time passes.
 } Model;
 
 // A file with buffered writes that are not on the disk yet: issued_bytes <= due_bytes <= accepted_bytes.
@@ -73,7 +74,7 @@ typedef struct {
   _Atomic long write_end;
 } Descriptor;
 
-static Model model;
+static Model model = {.dilation = 1};
 static Disk disks[MAX_DISKS];
 static int disk_count;
 static Descriptor descriptors[MAX_DESCRIPTORS];
@@ -81,11 +82,11 @@ static _Atomic bool is_timed = true;
 
 __attribute__((constructor)) static void configure(void) {
   const char *text = getenv("RUMBENCH_DISK_MODEL");
-  if (!text || sscanf(text, "%ld %ld %ld %ld %ld %ld %ld %ld %ld %ld %ld",
+  if (!text || sscanf(text, "%ld %ld %ld %ld %ld %ld %ld %ld %ld %ld %ld %ld",
       &model.bytes_per_second[READ], &model.bytes_per_second[WRITE], &model.iops[READ], &model.iops[WRITE],
       &model.latency_nanos[READ], &model.latency_nanos[WRITE], &model.sync_nanos, &model.burst_nanos,
-      &model.write_back_bytes, &model.write_back_depth, &model.dirty_limit_bytes) != 11) {
-    fputs("emulated disk: RUMBENCH_DISK_MODEL needs 11 numbers\n", stderr);
+      &model.write_back_bytes, &model.write_back_depth, &model.dirty_limit_bytes, &model.dilation) != 12) {
+    fputs("emulated disk: RUMBENCH_DISK_MODEL needs 12 numbers\n", stderr);
     _exit(2);
   }
   for (; disk_count < MAX_DISKS; disk_count++) {
@@ -115,7 +116,7 @@ long rumbench_disk_counter(int disk, int counter) {
 static long now(void) {
   struct timespec time;
   clock_gettime(CLOCK_MONOTONIC, &time);
-  return time.tv_sec * SECOND_NANOS + time.tv_nsec;
+  return (time.tv_sec * SECOND_NANOS + time.tv_nsec) / model.dilation;
 }
 
 static void sleep_until(long end) {
@@ -124,6 +125,7 @@ static void sleep_until(long end) {
     prctl(PR_SET_TIMERSLACK, 1L); // The default of 50 us is a ninth of a read.
     has_exact_timers = true;
   }
+  end *= model.dilation;
   struct timespec time = {end / SECOND_NANOS, end % SECOND_NANOS};
   while (clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &time, NULL) == EINTR) {}
 }
@@ -399,6 +401,26 @@ ssize_t pread(int fd, void *data, size_t bytes, off_t offset) {
   return transfer(SYS_pread64, READ, fd, (long) data, bytes, offset);
 }
 
+// With _FORTIFY_SOURCE, programs call these where the compiler knows the size of the buffer.
+
+ssize_t __read_chk(int fd, void *data, size_t bytes, size_t capacity) {
+  if (bytes > capacity) abort();
+  return read(fd, data, bytes);
+}
+
+ssize_t __pread_chk(int fd, void *data, size_t bytes, off_t offset, size_t capacity) {
+  if (bytes > capacity) abort();
+  return pread(fd, data, bytes, offset);
+}
+
+int __open_2(const char *path, int flags) {
+  return open(path, flags, 0);
+}
+
+int __openat_2(int parent, const char *path, int flags) {
+  return openat(parent, path, flags, 0);
+}
+
 ssize_t readv(int fd, const struct iovec *parts, int count) {
   return transfer(SYS_readv, READ, fd, (long) parts, count, NO_OFFSET);
 }
@@ -468,4 +490,7 @@ LARGE_FILE_ALIAS(pwrite);
 LARGE_FILE_ALIAS(pwritev);
 LARGE_FILE_ALIAS(posix_fadvise);
 LARGE_FILE_ALIAS(mmap);
+extern __typeof__(__pread_chk) __pread64_chk __attribute__((alias("__pread_chk")));
+extern __typeof__(__open_2) __open64_2 __attribute__((alias("__open_2")));
+extern __typeof__(__openat_2) __openat64_2 __attribute__((alias("__openat_2")));
 #endif

@@ -1,12 +1,22 @@
 package org.rumbench.harness.machine;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.UserException;
+import org.rumbench.storage.sim.DeviceModel;
+import org.rumbench.storage.sim.HostModel;
 
 @EnabledOnOs(OS.LINUX)
 class DiskLibraryTest {
@@ -16,5 +26,37 @@ class DiskLibraryTest {
   void withoutAWorkingCompilerItNamesTheRemedy(String compiler) {
     assertThatThrownBy(() -> DiskLibrary.compile(compiler)).isInstanceOf(UserException.class)
         .hasMessageContainingAll("'" + compiler + "'", "install gcc").hasMessageNotContaining("\n");
+  }
+
+  /// The program prints the bytes that the disk has seen it read.
+  @Test
+  @Tag("deep")
+  @EnabledIf("hasCompiler")
+  void itSeesTheReadsOfAFortifiedProgram(@TempDir Path directory) throws Exception {
+    Path data = Files.write(directory.resolve("data"), new byte[4096]);
+    Path source = Files.writeString(directory.resolve("reader.c"), """
+        #define _GNU_SOURCE
+        #include <fcntl.h>
+        #include <stdio.h>
+        #include <unistd.h>
+        long rumbench_disk_counter(int disk, int counter) __attribute__((weak));
+        int main(int count, char **arguments) {
+          static char page[4096];
+          int fd = open(arguments[1], O_DIRECT | (count - 2));
+          if (pread(fd, page, 2048 * count, 0) < 0 || read(fd, page, 2048 * count) < 0) return 1;
+          printf("%%ld", rumbench_disk_counter(0, %d));
+        }
+        """.formatted(EmulatedDisks.Counter.READ_BYTES.ordinal()));
+    String program = directory.resolve("reader").toString();
+    assertThat(new ProcessBuilder("cc", "-O2", "-fPIC", "-U_FORTIFY_SOURCE", "-D_FORTIFY_SOURCE=2", "-o", program,
+        source.toString()).inheritIO().start().waitFor()).isZero();
+    ProcessBuilder reader = new ProcessBuilder(program, data.toString());
+    DiskLibrary.preload(reader, HostModel.of(DeviceModel.GP3, 1 << 20), 1, List.of(directory));
+
+    assertThat(reader.start().getInputStream()).hasContent("8192");
+  }
+
+  static boolean hasCompiler() {
+    return Files.exists(Path.of("/usr/bin/cc"));
   }
 }

@@ -29,10 +29,13 @@ class EmulationTest {
   }
 
   @Test
-  void aLadderRunsOnlyItsCommonStepUnlessAskedForAll() {
-    assertThat(plan("tail-latency", Map.of("target", "embedded")).cells().getFirst().phases()).hasSize(1);
+  void aLadderIsDilatedAndRunsOnlyItsCommonStepUnlessAskedForAll() {
+    PlannedCell cell = plan("tail-latency", Map.of("target", "embedded")).cells().getFirst();
+
+    assertThat(cell.phases()).map(PhasePlan::name).containsExactly("probe", "gauge", "run");
+    assertThat(Emulation.dilation(cell.configuration())).isEqualTo(10);
     assertThat(plan("tail-latency", Map.of("target", "embedded", "ladder.steps", "all")).cells().getFirst().phases())
-        .hasSizeGreaterThan(1);
+        .hasSizeGreaterThan(3);
   }
 
   @ParameterizedTest

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.machine.Home;
@@ -24,6 +30,8 @@ import org.rumbench.harness.plan.PinnedPlans;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.harness.run.RunText;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.Studies;
@@ -37,9 +45,9 @@ class TailLatencyTest {
     "workload.spec,c,2700,125",
     "device,sata,5100,0",
     "device.burstMillis,40,1300,40"})
-  void ratesAndBurstFollowFromTheSetUp(String key, String value, double baseRate, double burstMillis) {
+  void theForecastAndTheBurstFollowFromTheSetUp(String key, String value, double baseRate, double burstMillis) {
     assertThat(plan(Map.of(key, value)).cells()).map(PlannedCell::configuration).allSatisfy(settings -> {
-      assertThat(settings.doubleOf(CommonRate.BASE)).isEqualTo(baseRate);
+      assertThat(CommonRate.FORECAST.in(settings)).isEqualTo(baseRate);
       assertThat(DeviceSettings.BURST.in(settings)).isEqualTo(burstMillis);
     });
   }
@@ -57,8 +65,35 @@ class TailLatencyTest {
   void theCommonStepCanRunAlone() {
     ExperimentPlan plan = plan(Map.of("ladder.steps", "common"));
 
-    assertThat(plan.cells()).flatMap(PlannedCell::phases).map(PhasePlan::name).containsOnly("run");
+    assertThat(plan.cells()).flatMap(PlannedCell::phases).map(PhasePlan::name).containsOnly("probe", "gauge", "run");
     assertThat(plan.notices()).isEmpty();
+  }
+
+  @Test
+  void theRateLimitIsAShareOfTheTighterLimit() {
+    PlannedCell cell = plan(Map.of("device.readIops", "150", "device.writeIops", "150", "points", "limited")).cells()
+        .getFirst();
+
+    assertThat(cell.configuration().longOf("engine.leveled.compactionBytesPerSecond")).isEqualTo(60 * 128 * 1024);
+  }
+
+  @Test
+  void theWholeLadderStaysAvailable() {
+    assertThat(plan(Map.of()).cells().getFirst().phases()).map(PhasePlan::name)
+        .containsExactly("probe", "gauge", "run", "own90");
+    assertThat(plan(Map.of("ladder.steps", "all")).cells().getFirst().phases()).map(PhasePlan::name)
+        .containsExactly("probe", "gauge", "step1", "run", "step3", "step4", "step5", "step6", "step7", "step8");
+  }
+
+  @Test
+  void aFileWithoutAProbeKeepsItsStepsAndRates(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("earlier.yaml"),
+        Files.readString(PinnedPlans.EXPERIMENTS.resolve("tail-latency.yaml"))
+            .replaceAll(".*name: (probe|gauge|own).*\n", ""));
+    PlannedCell cell = PlannedRun.of(file.toString(), directory, Map.of()).plan().cells().getFirst();
+
+    assertThat(cell.phases()).hasSize(8);
+    assertThat(cell.configuration().texts()).containsEntry(CommonRate.BASE, "1300").containsEntry("run.seconds", "68");
   }
 
   @Test
@@ -66,26 +101,81 @@ class TailLatencyTest {
     assertThatThrownBy(() -> plan(Map.of("device", "none"))).hasMessageContaining("needs a modelled device");
   }
 
-  @Test
-  @Tag("deep")
-  void theFirstScreenHasTheCurveTheTableAndTheCause(@TempDir Path directory) throws Exception {
+  /// Runs one node at the default point. `arguments` are those of `--set`, with spaces between them.
+  private static StoredRun run(Path directory, String arguments) throws IOException, InterruptedException {
+    Map<String, String> given = new TreeMap<>(Map.of("points", "default", "cluster.nodes", "1",
+        "workload.overwrites", "0.5", "workload.preconditioning", "1"));
+    Stream.of(arguments.split(" ", -1)).map(each -> each.split("=", 2)).forEach(each -> given.put(each[0], each[1]));
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     PrintStream terminal = new PrintStream(output, true, StandardCharsets.UTF_8);
-    Map<String, String> small = Map.of("engines", "bitcask", "points", "default", "cluster.nodes", "1",
-        "workload.dataBytes", "10MB", "ladder.overwrites", "0", "device.readBytesPerSecond", "40000000",
-        "device.writeBytesPerSecond", "40000000");
     Path out = directory.resolve("run");
-
-    assertThat(new ExperimentRun(new Home(Path.of("../..")), "test", terminal).run("tail-latency", small, out))
+    assertThat(new ExperimentRun(new Home(Path.of("../..")), "test", terminal).run("tail-latency", given, out))
         .as("%s", output).isZero();
     StoredRun run = RunStore.load(out);
-    RunAnswer answer = RunAnswer.of(run.record(), Studies.views(run));
     assertThat(Studies.verify(run.record())).isEmpty();
-    assertThat(answer.chart()).isInstanceOfSatisfying(StudyView.Curves.class,
-        chart -> assertThat(chart.title()).isEqualTo("Read response p99 (modelled)"));
+    return run;
+  }
+
+  private static RunAnswer answer(StoredRun run) {
+    return RunAnswer.of(run.record(), Studies.views(run));
+  }
+
+  private static double utilisation(StoredRun run, String step) {
+    return DiskLoad.utilisation(
+        step, Objects.requireNonNull(run.record().cells().getFirst().studyResults().get("ladder")).observations());
+  }
+
+  @Test
+  @Tag("deep")
+  void theFirstScreenHasTheLoadThatFillsTheDiskWhichAHigherStepConfirms(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=bitcask workload.dataBytes=40MB ladder.overwrites=0.5");
+    RunAnswer answer = answer(run);
+
+    assertThat(utilisation(run, "run")).isBetween(0.5, 0.8);
+    assertThat(utilisation(run, "own90")).isBetween(0.83, 0.97);
+    assertThat(answer.chart()).isInstanceOfSatisfying(StudyView.Curves.class, chart -> {
+      assertThat(chart.title()).isEqualTo("Read response p99 (modelled)");
+      assertThat(chart.lines()).map(StudyView.Line::name).containsExactly("bitcask (default)", "target");
+      assertThat(chart.xTicks().keySet()).allMatch(tick -> tick % 500 == 0);
+    });
     assertThat(answer.details()).contains("reads waited longest", "scale model");
     assertThat(answer.table().columns()).map(column -> column.metric().key())
-        .contains("ladder.max-rate", "read-p99", "device.utilization", "ladder.space");
+        .startsWith("ladder.disk-load", "ladder.disk-load-space", "read-p99");
+    assertThat(answer.table().rows().getFirst().entries().getFirst().estimate().hasEnds()).isTrue();
+    assertThat(RunText.firstScreen(run)).containsPattern("limited by(?s).*\nbitcask .* (bytes|requests) ");
+  }
+
+  @Test
+  @Tag("deep")
+  void ratesThatTheSimulatedCpuLimitsAreNotCompared(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=leveled,bitcask workload.ycsb.fieldlength=64 workload.dataBytes=300kB "
+        + "workload.ycsb.readproportion=0 workload.ycsb.updateproportion=1 ladder.steps=common "
+        + "gauge.seconds=1 run.seconds=1");
+
+    assertThat(answer(run).table().rows()).hasSize(2).allSatisfy(row -> {
+      assertThat(row.label()).isEqualTo("CPU");
+      assertThat(row.entries().getFirst().verdicts()).isNotEmpty().noneMatch(PairVerdict::isCompared);
+    });
+  }
+
+  @Test
+  @Tag("deep")
+  void scansGetAUsableStep(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=leveled workload.spec=e workload.dataBytes=40MB ladder.overwrites=1");
+
+    assertThat(run.record().cells().getFirst().phase("run").orElseThrow().isOverloaded()).isFalse();
+    assertThat(utilisation(run, "run")).isBetween(0.4, 0.9);
+  }
+
+  @Test
+  @Tag("deep")
+  void anOverloadedFastDiskIsAResultAndNoFailure(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=bitcask workload.spec=b device=nvme workload.dataBytes=20MB "
+        + "ladder.steps=all probe.seconds=1 gauge.seconds=1 step1.seconds=1 run.seconds=1 step3.seconds=1 "
+        + "step4.seconds=1");
+
+    assertThat(run.record().cells().getFirst().hasMark(MarkKind.OVERLOADED)).isTrue();
+    assertThat(answer(run).table().rows()).singleElement().satisfies(row -> assertThat(row.label()).isEqualTo("CPU"));
   }
 
   private static ExperimentPlan plan(Map<String, String> given) {

@@ -32,7 +32,7 @@ final class ClockTimer implements Timer, Runnable {
   }
 
   private void arm(long delayNanos) {
-    future = executor.schedule(this, delayNanos, TimeUnit.NANOSECONDS);
+    future = executor.schedule(this, ProcessClock.toMachineNanos(delayNanos), TimeUnit.NANOSECONDS);
   }
 
   @Override

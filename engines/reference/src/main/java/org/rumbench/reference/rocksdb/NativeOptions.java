@@ -17,6 +17,7 @@ import org.rocksdb.RateLimiter;
 import org.rocksdb.RateLimiterMode;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WALRecoveryMode;
+import org.rumbench.runtime.system.Dilation;
 
 /// RocksDB's options of a design, with the cache and the filter that they refer to. One owner.
 ///
@@ -24,6 +25,7 @@ import org.rocksdb.WALRecoveryMode;
 /// one needs table options that survive a copy through the Java binding.
 final class NativeOptions implements AutoCloseable {
   private static final String LRU = "LRUCache";
+  private static final String USER_RATE_LIMIT = "rate_limiter_bytes_per_sec";
 
   final Options options;
   /// Null if the named options say everything.
@@ -69,13 +71,24 @@ final class NativeOptions implements AutoCloseable {
       options.setUseDirectReads(true);
     }
     if (overrides.compactionBytesPerSecond() > 0) {
-      options.setRateLimiter(own(new RateLimiter(overrides.compactionBytesPerSecond(),
-          RateLimiter.DEFAULT_REFILL_PERIOD_MICROS, RateLimiter.DEFAULT_FAIRNESS, RateLimiterMode.READS_ONLY)));
+      limitRate(overrides.compactionBytesPerSecond(), RateLimiterMode.READS_ONLY);
+    } else if (Dilation.factor() > 1 && resolved != null && !resolved.text().get(USER_RATE_LIMIT, "").isEmpty()) {
+      // The limiter that RocksDB makes from that line is out of reach.
+      limitRate(Long.parseLong(resolved.text().get(USER_RATE_LIMIT, "")), RateLimiter.DEFAULT_MODE);
     }
     if (options.bytesPerSync() == 0) {
       options.setBytesPerSync(overrides.writebackBytes());
     }
     trickle = overrides.writebackBytes() > 0 && TableTrickle.isNeeded(options) ? own(new TableTrickle()) : null;
+  }
+
+  /// RocksDB follows the machine's clock, so under dilation its limiter needs a longer period and a lower rate.
+  private void limitRate(long bytesPerSecond, RateLimiterMode mode) {
+    int factor = Dilation.factor();
+    RateLimiter limiter = own(new RateLimiter(
+        bytesPerSecond, factor * RateLimiter.DEFAULT_REFILL_PERIOD_MICROS, RateLimiter.DEFAULT_FAIRNESS, mode));
+    options.setRateLimiter(limiter);
+    owned.push(Dilation.onBegin(() -> limiter.setBytesPerSecond(Math.max(1, bytesPerSecond / factor))));
   }
 
   private <T extends AutoCloseable> T own(T resource) {

@@ -108,6 +108,19 @@ class EmulatedDiskTest {
     assertThat(Metric.MAX_THROUGHPUT.of(run.cells().getFirst()).orElseThrow()).isBetween(1.0, 210.0);
   }
 
+  /// Were the clock not dilated too, the disk would serve a fifth of its IOPS.
+  @Test
+  void aDilatedRunTakesLongerAndReportsTheTimesOfTheModel() throws Exception {
+    long beginNanos = System.nanoTime();
+    RunRecord run = run(Map.of("engines", "leveled,rocksdb-leveled", "workload.spec", "c", "device.readIops", "100",
+        "device.dilation", "5", "max.seconds", "1", "engine.*.compactionBytesPerSecond", "1000000"));
+
+    assertThat(System.nanoTime() - beginNanos).isGreaterThan(10_000_000_000L);
+    assertThat(run.cells()).hasSize(2)
+        .allSatisfy(cell -> assertThat(Metric.MAX_THROUGHPUT.of(cell).orElseThrow()).isBetween(50.0, 140.0));
+    assertThat(directory.resolve("run").resolve(RunStore.REPORT_FILE)).content().contains("5 times slower");
+  }
+
   @Test
   void anExternalDesignMovesTailLatencyToTheRealClock() {
     ExperimentPlan plan = plan("tail-latency", Map.of("engines", "leveled,rocksdb-leveled"));

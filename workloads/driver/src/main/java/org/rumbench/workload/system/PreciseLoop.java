@@ -170,7 +170,9 @@ public final class PreciseLoop implements DriverLoop, Executor {
 
   private long waitNanos() {
     int next = earliestAlarm();
-    return next < 0 ? MAX_PARK_NANOS : Math.min(MAX_PARK_NANOS, alarmNanos[next] - nanos() - spinNanos);
+    return next < 0
+        ? MAX_PARK_NANOS
+        : Math.min(MAX_PARK_NANOS, ProcessClock.toMachineNanos(alarmNanos[next] - nanos()) - spinNanos);
   }
 
   private void poll(GuestLoop other, boolean isLastTurn) {

@@ -1,0 +1,85 @@
+package org.rumbench.study.ladder;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.rumbench.result.BlockInterval;
+import org.rumbench.result.Phase;
+
+/// The load that fills the disk: the offered rate of an unsaturated step over the disk's utilisation.
+///
+/// @param step       the step that gives it
+/// @param operationsPerSecond the load
+/// @param blocks     the same in each block of the step; none if it was too short
+/// @param limit      what a higher load would exhaust first
+record DiskLoad(Ladder.Step step, double operationsPerSecond, List<Double> blocks, Limit limit) {
+  /// Each starts the name of an observation, which ends with the step's: the used fraction of the IOPS, that of the
+  /// bandwidth, and after the number of a block that of the tighter one.
+  static final String IOPS = "iopsShare.";
+  static final String BANDWIDTH = "bandwidthShare.";
+  static final String BLOCK = "blockShare";
+  /// The throughput at which the CPU or write stalls kept the disk from filling.
+  static final String CPU_LIMIT = "cpuLimit";
+  static final String STALL_LIMIT = "stallLimit";
+
+  /// On a fuller disk, a design keeps more garbage and so writes less.
+  static final double MAX_UTILISATION = 0.97;
+
+  enum Limit {
+    REQUESTS("requests"),
+    BYTES("bytes"),
+    /// A device without token buckets has one limit.
+    BUSY_TIME("the disk"),
+    CPU("CPU"),
+    STALLS("write stalls");
+
+    final String words;
+
+    Limit(String words) {
+      this.words = words;
+    }
+  }
+
+  /// From the common step, which is the longest, or else from the first that the design sustained.
+  static Optional<DiskLoad> of(Ladder ladder, Map<String, Double> observations) {
+    return Stream.concat(ladder.steps().stream().filter(step -> step.phase().name().equals(Phase.RUN)),
+            ladder.steps().stream())
+        .filter(Ladder.Step::isSustained).flatMap(step -> of(step, observations).stream()).findFirst();
+  }
+
+  private static Optional<DiskLoad> of(Ladder.Step step, Map<String, Double> observations) {
+    String name = step.phase().name();
+    double utilisation = utilisation(name, observations);
+    if (!(utilisation > 0 && utilisation <= MAX_UTILISATION)) {
+      return Optional.empty();
+    }
+    List<Double> blocks = IntStream.range(0, BlockInterval.BLOCKS).boxed()
+        .flatMap(block -> Stream.ofNullable(observations.get(BLOCK + block + "." + name)))
+        .map(share -> step.rate() / share).toList();
+    return Optional.of(new DiskLoad(step, step.rate() / utilisation, blocks, limit(name, observations)));
+  }
+
+  /// The used fraction of the disk's tighter limit; NaN in runs that did not record it.
+  static double utilisation(String step, Map<String, Double> observations) {
+    return Math.max(
+        observations.getOrDefault(IOPS + step, Double.NaN), observations.getOrDefault(BANDWIDTH + step, Double.NaN));
+  }
+
+  private static Limit limit(String step, Map<String, Double> observations) {
+    if (observations.containsKey(CPU_LIMIT)) {
+      return Limit.CPU;
+    }
+    if (observations.containsKey(STALL_LIMIT)) {
+      return Limit.STALLS;
+    }
+    int order =
+        Double.compare(observations.getOrDefault(IOPS + step, 0.0), observations.getOrDefault(BANDWIDTH + step, 0.0));
+    return order == 0 ? Limit.BUSY_TIME : order > 0 ? Limit.REQUESTS : Limit.BYTES;
+  }
+
+  Optional<BlockInterval> interval() {
+    return Optional.ofNullable(BlockInterval.of(operationsPerSecond, blocks));
+  }
+}

@@ -1,0 +1,114 @@
+package org.rumbench.study.ladder;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.study.Probe;
+import org.rumbench.study.StudyContext;
+import org.rumbench.workload.DrivenPhase;
+import org.rumbench.workload.PhaseResult;
+
+/// Measures the disk's utilisation in each phase of a [DiskLadder]. After a probe, it also chooses the rates and the
+/// durations of the steps from the design's capacity: the load that fills the disk, or a lower limit. One owner.
+final class DiskSteps {
+  /// A design that is saturated below this utilisation has another limit than the disk.
+  private static final double FILLED = 0.8;
+  /// Above this multiple of the capacity, a step only has to show the overload.
+  private static final double HOPELESS = 1.25;
+
+  private final StudyContext context;
+  private final DiskLadder ladder;
+  private final Map<String, Double> observations;
+  private Optional<DiskMeter> meter = Optional.empty();
+  private double diskLoad = Double.POSITIVE_INFINITY;
+
+  /// Adds to `observations`.
+  DiskSteps(StudyContext context, DiskLadder ladder, Map<String, Double> observations) {
+    this.context = context;
+    this.ladder = ladder;
+    this.observations = observations;
+  }
+
+  Optional<Probe.Step> step(String name, double plannedRate) {
+    Configuration settings = context.settings();
+    if (!ladder.hasProbe() || !Double.isFinite(capacity())) {
+      return Optional.empty();
+    }
+    PhasePlan phase = PhasePlan.named(name);
+    double rate = phase.takesShare(settings)
+        ? Math.max(1, Math.rint(settings.doubleOf(name + ".rateShare") * capacity()))
+        : plannedRate;
+    long seconds = settings.longOf(name + ".seconds");
+    if (seconds == ladder.plannedSeconds(phase)) {
+      seconds = rate > HOPELESS * capacity() ? DiskLadder.MIN_SECONDS : ladder.seconds(phase, rate);
+    }
+    return Optional.of(new Probe.Step(rate, seconds));
+  }
+
+  private double capacity() {
+    return Math.min(diskLoad, Math.min(observations.getOrDefault(DiskLoad.CPU_LIMIT, diskLoad),
+        observations.getOrDefault(DiskLoad.STALL_LIMIT, diskLoad)));
+  }
+
+  void beforePhase() {
+    meter = Optional.of(new DiskMeter(context));
+  }
+
+  void onSecond() {
+    meter.ifPresent(DiskMeter::sample);
+  }
+
+  /// `isSaturated` if a step answered clearly less than it was offered.
+  void afterPhase(PhaseResult result, boolean isSaturated) {
+    DiskMeter used = meter.orElseThrow();
+    meter = Optional.empty();
+    used.sample();
+    if (result.phase() instanceof DrivenPhase.Run step) {
+      used.record(step.name(), observations);
+      if (isSaturated) {
+        observeLimit(result, used);
+      } else if (used.utilisation() > 0 && used.utilisation() <= DiskLoad.MAX_UTILISATION) {
+        diskLoad = step.arrivals().ratePerSecond() / used.utilisation();
+      }
+    } else if (result.phase().name().equals(DiskLadder.PROBE) && !context.isStopped().getAsBoolean()) {
+      afterProbe(result, used);
+    }
+    if (List.of(DiskLadder.PROBE, DiskLadder.GAUGE).contains(result.phase().name()) && Double.isFinite(capacity())) {
+      BigDecimal baseRate = BigDecimal.valueOf(DiskLadder.BASE_UTILISATION * capacity()).round(new MathContext(2));
+      observations.put(CommonRate.BASE, Math.max(1, Math.rint(baseRate.doubleValue())));
+    }
+  }
+
+  /// The operations of a closed loop leave a backlog, whose I/O is theirs too.
+  private void afterProbe(PhaseResult result, DiskMeter used) {
+    observeLimit(result, used);
+    context.target().settle();
+    used.sample();
+    diskLoad = used.busySeconds() > 0 ? result.totals().started() / used.busySeconds() : Double.POSITIVE_INFINITY;
+  }
+
+  private void observeLimit(PhaseResult result, DiskMeter used) {
+    PhaseResult.Totals totals = result.totals();
+    if (used.utilisation() < FILLED) {
+      double seconds = Math.max(1, totals.windowEndNanos() - totals.startNanos()) / 1e9;
+      observations.putIfAbsent(totals.stalledOperations() > 0 ? DiskLoad.STALL_LIMIT : DiskLoad.CPU_LIMIT,
+          totals.answeredInWindow() / seconds);
+    }
+  }
+
+  /// The warning on all rates of a design that the CPU limits.
+  Optional<Mark> mark() {
+    String cpu = context.settings().target().hasVirtualTime() ? "the simulated CPU" : "the CPU";
+    return Optional.ofNullable(observations.get(DiskLoad.CPU_LIMIT)).map(rate -> new Mark(MarkKind.HARNESS_LIMIT,
+        String.format(Locale.ROOT, "%s saturates at %,.0f op/s, before the disk; use a slower disk or larger values",
+            cpu, rate)).ofStudy(LadderStudy.NAME));
+  }
+}
