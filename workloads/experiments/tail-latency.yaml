@@ -19,6 +19,7 @@ settings:
   workload: {spec: a, dataBytes: 125MB, update: whole-record, preconditioning: 2, fitWarmUp: true}
   workload.ycsb: {fieldcount: 1, fieldlength: 10000}
   ladder: {target: 20ms, percentile: p99, fitDevice: true}
+  rate.acrossPoints: true
   slowRequests: run
 # The phase run is the common step. The numbered steps run only with ladder.steps=all.
 phases:

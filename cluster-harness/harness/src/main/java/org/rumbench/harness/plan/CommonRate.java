@@ -3,10 +3,12 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Goal;
 import org.rumbench.result.StudyResult;
 
 /// Offered rates that are equal for all designs and repeats of a sweep point: fractions of one base rate.
@@ -28,7 +30,20 @@ public final class CommonRate {
   public static final Key<Double> FORECAST = Key.decimal("rate.forecast", "0",
       "base rate in op/s that the plan's times assume until rate.base is chosen; 0: that of a small machine");
 
+  static final Key<Boolean> ACROSS_POINTS = Key.bool("rate.acrossPoints", false,
+      "the named points share the base rate that the first of them chooses").perRun("move it to settings")
+      .with(Key.Trait.SWITCH);
+
   private CommonRate() {}
+
+  /// What the cells that share a base rate have in common.
+  public static Map<String, String> group(PlannedCell cell) {
+    Map<String, String> group = new TreeMap<>(cell.point());
+    if (ACROSS_POINTS.in(cell.configuration())) {
+      group.remove(Goal.POINT);
+    }
+    return group;
+  }
 
   /// The rate that a study has chosen, under the `name` of its observation.
   public static Optional<Double> ofStudy(Stream<Map<String, Double>> observations, String name) {

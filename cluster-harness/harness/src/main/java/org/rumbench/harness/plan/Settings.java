@@ -145,6 +145,7 @@ public final class Settings {
       positive("run.repeats", 1, "times each design is measured, in rotated order")
           .atMost(1_000).perRun("use repeats"),
       CommonRate.FORECAST,
+      CommonRate.ACROSS_POINTS,
       REPLACE_SECONDS,
       DRIVER_COST,
       MethodKeys.REQUESTS_FIRST,

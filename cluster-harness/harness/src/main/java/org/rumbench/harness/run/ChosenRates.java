@@ -26,6 +26,7 @@ final class ChosenRates {
   private static final double MAX_UTILIZATION = 0.5;
 
   private final Map<SortedMap<String, String>, String> baseByPoint = new HashMap<>();
+  private final Map<Map<String, String>, String> baseByGroup = new HashMap<>();
   /// From a stored run, in which the cell that chose the rate may have been discarded.
   private final Map<SortedMap<String, String>, Double> baseByReplacedPoint = new HashMap<>();
   private final Map<String, String> settings = new HashMap<>();
@@ -38,7 +39,10 @@ final class ChosenRates {
 
   /// The cell with its recorded rates, and with the base rate of its point if that is chosen already.
   PlannedCell apply(PlannedCell cell) {
-    String base = baseByPoint.get(cell.point());
+    String base = Optional.ofNullable(baseByPoint.get(cell.point()))
+        .or(() -> Optional.ofNullable(baseByGroup.get(CommonRate.group(cell))))
+        .filter(_ -> cell.configuration().doubleOf(CommonRate.BASE) == 0 || baseByPoint.containsKey(cell.point()))
+        .orElse(null);
     return recorded.apply(base == null ? cell : cell.with(Map.of(CommonRate.BASE, base)));
   }
 
@@ -62,17 +66,21 @@ final class ChosenRates {
     double base = isFirst ? chosen : configuration.doubleOf(CommonRate.BASE);
     String text = plain(base);
     baseByPoint.put(planned.point(), text);
+    if (isFirst) {
+      baseByGroup.put(CommonRate.group(planned), text);
+    }
     double rate = common.stream().mapToDouble(phase -> CommonRate.of(configuration, phase, base)).min().orElseThrow();
     // Each of several drivers chooses its own part of the rate, and none of them knows the total.
     if (share.isPart()) {
       return Optional.empty();
     }
-    if (planned.point().isEmpty() && base != planned.configuration().doubleOf(CommonRate.BASE)) {
+    boolean isOfWholeRun = CommonRate.group(planned).isEmpty();
+    if (isOfWholeRun && base != planned.configuration().doubleOf(CommonRate.BASE)) {
       settings.put(CommonRate.BASE, text);
     }
     if (isFirst) {
       // With several points, --set would give them all this one's rate.
-      String hint = planned.point().isEmpty() ? "repeat it with --set" : "this point has";
+      String hint = isOfWholeRun ? "repeat it with --set" : "this point has";
       return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
           rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : cell.id(), hint,
           CommonRate.BASE, text));

@@ -303,7 +303,7 @@ final class RunFlow {
         continue;
       }
       PlannedCell cell = chosenRates.apply(next);
-      boolean isFirstOfPoint = earlierPoints.add(cell.point());
+      boolean isFirstOfPoint = earlierPoints.add(CommonRate.group(cell));
       boolean awaitsRate = cell.phases().stream().anyMatch(phase -> phase.isAtRateOfReference(cell.configuration())
           || (!isFirstOfPoint && CommonRate.isPending(cell.configuration(), phase)));
       if (!awaitsRate && !cell.takesRateOfDefault()) {

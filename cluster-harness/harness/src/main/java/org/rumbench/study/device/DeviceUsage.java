@@ -14,15 +14,13 @@ import org.rumbench.study.StudyContext;
 
 /// How much of its two limits a device has used, each as time at the full rate.
 public record DeviceUsage(long iopsNanos, long bandwidthNanos) {
-  static final DeviceUsage NONE = new DeviceUsage(0, 0);
+  public static final DeviceUsage NONE = new DeviceUsage(0, 0);
 
-  /// The mean of a cell's disks so far, simulated or emulated.
-  public static DeviceUsage meanOf(StudyContext context) {
+  /// That of each disk of a cell so far, simulated or emulated.
+  public static List<DeviceUsage> of(StudyContext context) {
     Optional<EmulatedDisks> emulated = EmulatedDisks.present().filter(_ -> Emulation.isOn(context.settings()));
-    List<DeviceUsage> disks = emulated.map(DeviceUsage::of)
+    return emulated.map(DeviceUsage::of)
         .orElseGet(() -> context.target().pageCaches().stream().map(cache -> of(cache.device())).toList());
-    return new DeviceUsage(disks.stream().mapToLong(DeviceUsage::iopsNanos).sum() / Math.max(1, disks.size()),
-        disks.stream().mapToLong(DeviceUsage::bandwidthNanos).sum() / Math.max(1, disks.size()));
   }
 
   static List<DeviceUsage> of(EmulatedDisks disks) {

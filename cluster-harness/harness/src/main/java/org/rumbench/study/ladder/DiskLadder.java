@@ -34,7 +34,8 @@ final class DiskLadder {
       .with(Key.Trait.SWITCH);
   static final Key<Double> OVERWRITES = Key.decimal("ladder.overwrites", "3",
       "writes of each step, as a multiple of the records; a workload with under 25 % writes has the operations of "
-          + "one with 25 %. After a probe, 12 for the common step unless set, and at most 3 for the others")
+          + "one with 25 %. After a probe, 12 for the common step unless set, or 1.5 on an emulated disk, "
+          + "and at most 3 for the others")
       .within(0, 1_000).onlyIf(ON);
   static final Key<Double> BACKGROUND_SHARE = Key.decimal("ladder.backgroundShare", "0",
       "limit the reads of compaction, merges and value-log GC to this fraction of what the device moves at its "
@@ -52,7 +53,7 @@ final class DiskLadder {
   /// The step that measures that load for the base rate. An overloaded design writes less than one that keeps up.
   static final String GAUGE = "gauge";
   /// Two for each block of the interval.
-  static final long MIN_SECONDS = 2 * BlockInterval.BLOCKS;
+  private static final long MIN_SECONDS = 2 * BlockInterval.BLOCKS;
 
   private static final double FULL_SCALE_BYTES = 1e9;
   /// The base rate is this share of the first design's capacity, or without a probe of that of a reference store.
@@ -158,6 +159,11 @@ final class DiskLadder {
     }
     double rate = BASE_UTILISATION * Math.min(referenceLoad(), MAX_OPERATIONS_PER_SECOND);
     return Math.max(1, BigDecimal.valueOf(rate).round(new MathContext(2)).doubleValue());
+  }
+
+  /// About the load at which the simulated CPU saturates.
+  double cpuLoad() {
+    return MAX_OPERATIONS_PER_SECOND / PhaseWork.costInGets(spec, spec.mix());
   }
 
   /// The load at which the reference store fills the disk.

@@ -73,7 +73,7 @@ final class DiskLadderView {
   private static StudyView ofLoads(List<CellSummary> summaries, List<CellSummary> measured) {
     List<StudyView.Block> blocks = new ArrayList<>(curves(measured));
     blocks.add(new StudyView.MetricTable("The load that fills the disk, and the common step", summaries, LOAD_COLUMNS));
-    blocks.add(new StudyView.Labels("limited by", DiskLadderView::limitOf));
+    blocks.add(new StudyView.Labels("limited by", each -> loadOf(each).map(load -> load.limit().words).orElse("")));
     blocks.add(LadderView.steps(measured));
     blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of("Offered rates", summaries,
         List.of(LadderStudy.MAX_RATE, LadderStudy.RATE_AT_TARGET, LadderStudy.SUSTAINED_RATE, RateBounds.LOW,
@@ -81,15 +81,18 @@ final class DiskLadderView {
     blocks.add(new StudyView.Note(LOAD_NOTE + LadderView.NOTE + LadderView.caveats(measured)));
     List<CellSummary> firstPoint =
         measured.stream().filter(each -> each.sweep().equals(measured.getFirst().sweep())).toList();
-    String finding = values(firstPoint, LOAD, "op/s that fill the disk") + SlowReads.sentence(measured)
-        + scale(measured) + setUp(measured);
+    String finding = values(firstPoint, LOAD, "op/s that fill the disk")
+        + LadderView.caveat(measured, "Saturated by the CPU or by stalls before the disk is full",
+            each -> loadOf(each).filter(load -> !load.isReachable()).isPresent())
+        + LadderView.caveat(measured, "Measured at a short step, because the common one was too high",
+            each -> loadOf(each).filter(load -> !load.step().phase().name().equals(Phase.RUN)).isPresent())
+        + SlowReads.sentence(measured) + scale(measured) + setUp(measured);
     return new StudyView(LadderStudy.NAME, LadderView.TITLE, finding, true, blocks);
   }
 
-  private static String limitOf(CellSummary summary) {
+  private static Optional<DiskLoad> loadOf(CellSummary summary) {
     return Optional.ofNullable(summary.shown().studyResults().get(LadderStudy.NAME)).map(StudyResult::observations)
-        .flatMap(observations -> DiskLoad.of(Ladder.of(summary.shown(), observations), observations))
-        .map(load -> load.limit().words).orElse("");
+        .flatMap(observations -> DiskLoad.of(Ladder.of(summary.shown(), observations), observations));
   }
 
   private static String scale(List<CellSummary> measured) {

@@ -1,5 +1,6 @@
 package org.rumbench.study.ladder;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,7 @@ record DiskLoad(Ladder.Step step, double operationsPerSecond, List<Double> block
   static final String IOPS = "iopsShare.";
   static final String BANDWIDTH = "bandwidthShare.";
   static final String BLOCK = "blockShare";
-  /// The throughput at which the CPU or write stalls kept the disk from filling.
+  /// The throughput at which the CPU, or waits such as write stalls, kept the disk from filling.
   static final String CPU_LIMIT = "cpuLimit";
   static final String STALL_LIMIT = "stallLimit";
 
@@ -33,7 +34,7 @@ record DiskLoad(Ladder.Step step, double operationsPerSecond, List<Double> block
     /// A device without token buckets has one limit.
     BUSY_TIME("the disk"),
     CPU("CPU"),
-    STALLS("write stalls");
+    STALLS("stalls");
 
     final String words;
 
@@ -42,10 +43,10 @@ record DiskLoad(Ladder.Step step, double operationsPerSecond, List<Double> block
     }
   }
 
-  /// From the common step, which is the longest, or else from the first that the design sustained.
+  /// From the common step, which is the longest, or else from the longest that the design sustained.
   static Optional<DiskLoad> of(Ladder ladder, Map<String, Double> observations) {
     return Stream.concat(ladder.steps().stream().filter(step -> step.phase().name().equals(Phase.RUN)),
-            ladder.steps().stream())
+            ladder.steps().stream().sorted(Comparator.comparingLong(step -> -step.phase().okOperations())))
         .filter(Ladder.Step::isSustained).flatMap(step -> of(step, observations).stream()).findFirst();
   }
 
@@ -77,6 +78,10 @@ record DiskLoad(Ladder.Step step, double operationsPerSecond, List<Double> block
     int order =
         Double.compare(observations.getOrDefault(IOPS + step, 0.0), observations.getOrDefault(BANDWIDTH + step, 0.0));
     return order == 0 ? Limit.BUSY_TIME : order > 0 ? Limit.REQUESTS : Limit.BYTES;
+  }
+
+  boolean isReachable() {
+    return limit != Limit.CPU && limit != Limit.STALLS;
   }
 
   Optional<BlockInterval> interval() {

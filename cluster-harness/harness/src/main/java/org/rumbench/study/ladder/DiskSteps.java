@@ -21,8 +21,8 @@ import org.rumbench.workload.PhaseResult;
 final class DiskSteps {
   /// A design that is saturated below this utilisation has another limit than the disk.
   private static final double FILLED = 0.8;
-  /// Above this multiple of the capacity, a step only has to show the overload.
-  private static final double HOPELESS = 1.25;
+  /// With a lower share of the simulated CPU's throughput, that limit is the design's own waiting.
+  private static final double CPU_BOUND = 0.5;
 
   private final StudyContext context;
   private final DiskLadder ladder;
@@ -48,7 +48,7 @@ final class DiskSteps {
         : plannedRate;
     long seconds = settings.longOf(name + ".seconds");
     if (seconds == ladder.plannedSeconds(phase)) {
-      seconds = rate > HOPELESS * capacity() ? DiskLadder.MIN_SECONDS : ladder.seconds(phase, rate);
+      seconds = ladder.seconds(phase, rate);
     }
     return Optional.of(new Probe.Step(rate, seconds));
   }
@@ -75,8 +75,8 @@ final class DiskSteps {
       used.record(step.name(), observations);
       if (isSaturated) {
         observeLimit(result, used);
-      } else if (used.utilisation() > 0 && used.utilisation() <= DiskLoad.MAX_UTILISATION) {
-        diskLoad = step.arrivals().ratePerSecond() / used.utilisation();
+      } else {
+        onAnswered(step.arrivals().ratePerSecond(), used.utilisation());
       }
     } else if (result.phase().name().equals(DiskLadder.PROBE) && !context.isStopped().getAsBoolean()) {
       afterProbe(result, used);
@@ -84,6 +84,14 @@ final class DiskSteps {
     if (List.of(DiskLadder.PROBE, DiskLadder.GAUGE).contains(result.phase().name()) && Double.isFinite(capacity())) {
       BigDecimal baseRate = BigDecimal.valueOf(DiskLadder.BASE_UTILISATION * capacity()).round(new MathContext(2));
       observations.put(CommonRate.BASE, Math.max(1, Math.rint(baseRate.doubleValue())));
+    }
+  }
+
+  /// A step that keeps up also refutes a lower limit of the probe, whose requests in flight are few.
+  private void onAnswered(double rate, double utilisation) {
+    observations.computeIfPresent(DiskLoad.STALL_LIMIT, (_, limit) -> limit < rate ? null : limit);
+    if (utilisation > 0 && utilisation <= DiskLoad.MAX_UTILISATION) {
+      diskLoad = rate / utilisation;
     }
   }
 
@@ -99,16 +107,16 @@ final class DiskSteps {
     PhaseResult.Totals totals = result.totals();
     if (used.utilisation() < FILLED) {
       double seconds = Math.max(1, totals.windowEndNanos() - totals.startNanos()) / 1e9;
-      observations.putIfAbsent(totals.stalledOperations() > 0 ? DiskLoad.STALL_LIMIT : DiskLoad.CPU_LIMIT,
-          totals.answeredInWindow() / seconds);
+      double throughput = totals.answeredInWindow() / seconds;
+      boolean isOfCpu = context.settings().target().hasVirtualTime() && throughput > CPU_BOUND * ladder.cpuLoad();
+      observations.merge(isOfCpu ? DiskLoad.CPU_LIMIT : DiskLoad.STALL_LIMIT, throughput, Math::max);
     }
   }
 
   /// The warning on all rates of a design that the CPU limits.
   Optional<Mark> mark() {
-    String cpu = context.settings().target().hasVirtualTime() ? "the simulated CPU" : "the CPU";
     return Optional.ofNullable(observations.get(DiskLoad.CPU_LIMIT)).map(rate -> new Mark(MarkKind.HARNESS_LIMIT,
-        String.format(Locale.ROOT, "%s saturates at %,.0f op/s, before the disk; use a slower disk or larger values",
-            cpu, rate)).ofStudy(LadderStudy.NAME));
+        String.format(Locale.ROOT, "the simulated CPU saturates at %,.0f op/s, before the disk; use a slower disk",
+            rate)).ofStudy(LadderStudy.NAME));
   }
 }

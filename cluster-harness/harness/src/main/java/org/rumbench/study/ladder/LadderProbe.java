@@ -126,7 +126,7 @@ final class LadderProbe implements Probe {
         && result.totals().answeredInWindow() < fraction * result.totals().offered();
   }
 
-  /// Overload explains timeouts, shed requests and congested connections, but not errors.
+  /// Overload explains timeouts and shed requests, but not errors.
   @Override
   public OptionalLong unexplainedFailures(PhaseResult result) {
     return answeredLessThan(Phase.SUSTAINED_FRACTION, result)
@@ -137,7 +137,7 @@ final class LadderProbe implements Probe {
 
   private static boolean isError(OperationOutcome outcome) {
     return switch (outcome) {
-      case FAILED, UNSUPPORTED, TOO_LARGE -> true;
+      case FAILED, UNAVAILABLE, UNSUPPORTED, TOO_LARGE -> true;
       default -> false;
     };
   }

@@ -133,7 +133,7 @@ final class LadderView {
         + caveat(summaries, "Too few samples to judge a higher rate",
             each -> ladders(each).anyMatch(Ladder::hasHigherUnjudged))
         + caveat(summaries, "Never overloaded, so the limit may be higher",
-            each -> !DiskLadderView.hasOnlyCommonStep(each) && each.estimate(LadderStudy.DISK_LOAD).isEmpty()
+            each -> !DiskLadderView.hasOnlyCommonStep(each)
                 && ladders(each).flatMap(ladder -> ladder.steps().stream()).allMatch(Ladder.Step::isSustained))
         + caveat(summaries, "A step missed the largest compactions, so a longer one may have a worse tail",
             each -> ladders(each).anyMatch(Ladder::missesLargestCompactions))

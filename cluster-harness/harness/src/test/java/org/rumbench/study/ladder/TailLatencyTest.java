@@ -160,11 +160,31 @@ class TailLatencyTest {
 
   @Test
   @Tag("deep")
+  void theRateLimitedPointHasTheCommonStepOfTheDefaultOne(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=leveled points=default,limited workload.dataBytes=20MB "
+        + "ladder.steps=common gauge.seconds=2 run.seconds=1 workload.preconditioning=0");
+
+    assertThat(run.record().cells()).map(cell -> CommonRate.ofStudy(cell, "rate.run").orElseThrow()).hasSize(2)
+        .containsOnly(Double.valueOf(run.record().provenance().configuration().getOrDefault(CommonRate.BASE, "")));
+  }
+
+  @Test
+  @Tag("deep")
   void scansGetAUsableStep(@TempDir Path directory) throws Exception {
     StoredRun run = run(directory, "engines=leveled workload.spec=e workload.dataBytes=40MB ladder.overwrites=1");
 
     assertThat(run.record().cells().getFirst().phase("run").orElseThrow().isOverloaded()).isFalse();
     assertThat(utilisation(run, "run")).isBetween(0.4, 0.9);
+  }
+
+  @Test
+  @Tag("deep")
+  void aDesignThatWaitsIsNotLimitedByTheCpu(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=bitcask workload.dataBytes=10MB cluster.storageThreads=0 "
+        + "device.latencyMicros=5000 ladder.steps=common gauge.seconds=2 run.seconds=2 workload.preconditioning=0");
+
+    assertThat(answer(run).table().rows().getFirst().label()).isEqualTo("stalls");
+    assertThat(run.record().cells().getFirst().hasMark(MarkKind.HARNESS_LIMIT)).isFalse();
   }
 
   @Test
