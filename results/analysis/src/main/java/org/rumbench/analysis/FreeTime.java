@@ -37,7 +37,7 @@ record FreeTime(RunRecord run) {
   }
 
   private boolean exceedsRival(Phase own) {
-    List<String> rivals = Stream.ofNullable(own.turns()).flatMap(turns -> turns.values().stream())
+    List<String> rivals = Optional.ofNullable(own.turns()).stream().flatMap(turns -> turns.values().stream())
         .flatMap(value -> value.errors().stream()).map(PairedError::cell).toList();
     return run.cells().stream().filter(cell -> rivals.contains(cell.id())).flatMap(FreeTime::judged)
         .anyMatch(other -> other.name().equals(own.name()) && share(own) - share(other) > MAX_SHARE);

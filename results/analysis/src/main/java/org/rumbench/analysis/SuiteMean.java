@@ -166,9 +166,12 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
     if (entries.stream().noneMatch(Entry::isBeaten)) {
       return "";
     }
-    // Values with a warning are left out if a decided pair remains.
-    boolean hasClean = entries.stream().anyMatch(each -> each.isBeaten && !each.hasWarning);
-    List<String> omitted = entries.stream().filter(each -> hasClean && each.hasWarning).map(Entry::design).toList();
+    String title = isModelled ? "Modelled " + Headlines.noun(metric) : Headlines.title(metric);
+    if (entries.stream().filter(Entry::isBeaten).allMatch(Entry::hasWarning)) {
+      return "%s over %s differs, but a warning affects every such difference; see the table. "
+          .formatted(title, names(workloads));
+    }
+    List<String> omitted = entries.stream().filter(Entry::hasWarning).map(Entry::design).toList();
     List<String> uncompared = entries.stream().filter(each -> !isCompared(each)).map(Entry::design)
         .filter(each -> !omitted.contains(each)).toList();
     List<ListedValue> values = entries.stream().filter(each -> isCompared(each) && !omitted.contains(each.design))
@@ -176,7 +179,6 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
         .map(each -> new ListedValue(
             Headlines.timed(each.design), text(each) + (each.isBeaten ? " " + Placing.WORSE : ""), placing(each)))
         .toList();
-    String title = isModelled ? "Modelled " + Headlines.noun(metric) : Headlines.title(metric);
     return "%s over %s, best first: %s%s%s. ".formatted(title, names(workloads), ListedValue.join(values, ""),
         omitted.isEmpty() ? "" : "; a warning affects " + RunFinding.list(omitted),
         uncompared.isEmpty() ? "" : "; not compared: " + RunFinding.list(uncompared));

@@ -194,6 +194,11 @@ public final class Concurrency {
     return settings.target().hasOwnNodes() && (THREADS.isOn(settings) || !DeviceSettings.isOn(settings));
   }
 
+  /// Whether the setting or the workload asks for a number of threads, which then decides every closed loop.
+  public static boolean asksForThreads(Configuration settings) {
+    return THREADS.isOn(settings) || threadCount(settings) > 0;
+  }
+
   /// The operations in flight of a phase, for each client thread.
   public static long inFlight(Configuration settings, PhasePlan phase) {
     return settings.longOf(phase.name() + IN_FLIGHT);

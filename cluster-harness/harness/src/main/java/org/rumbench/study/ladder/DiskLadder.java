@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.rumbench.analysis.Units;
 import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Concurrency;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.Emulation;
@@ -70,7 +72,6 @@ final class DiskLadder {
   /// Each block of the common step then spans whole cycles of value-log GC and of size-tiered compaction.
   private static final String COMMON_OVERWRITES = "12";
   private static final String DILATED_OVERWRITES = "1.5";
-  private static final double GAUGE_OVERWRITES = 0.5;
   private static final double OWN_OVERWRITES = 2;
   private static final double OTHER_OVERWRITES = 3;
   /// With it, two cores keep up with three nodes.
@@ -101,7 +102,12 @@ final class DiskLadder {
 
   /// Whether its steps leave out a phase.
   static boolean omits(Configuration settings, PhasePlan phase) {
-    if (!ON.in(settings) || phase.name().equals(Phase.RUN)
+    if (!ON.in(settings)) {
+      // Without the disk, only the steps of a common rate remain of such a ladder.
+      return Stream.of(PROBE, GAUGE, "step1").allMatch(name -> settings.texts().containsKey(name + ".arrival"))
+          && !CommonRate.applies(settings, phase);
+    }
+    if (phase.name().equals(Phase.RUN)
         || (List.of(PROBE, GAUGE).contains(phase.name()) && hasProbe(settings))) {
       return false;
     }
@@ -141,10 +147,12 @@ final class DiskLadder {
 
   private Map<String, String> ofProbe() {
     double nodeBytes = spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings);
-    long inFlight = (long) Math.ceil(PROBE_IN_FLIGHT / Math.sqrt(PhaseWork.costInGets(spec, spec.mix())));
     Map<String, String> defaults = new TreeMap<>(Map.of(STEPS.name(), OWN, OVERWRITES.name(), COMMON_OVERWRITES,
-        PROBE + ".seconds", Long.toString(Math.max(2, Math.round(PROBE_PASSES * nodeBytes / fullBytesPerSecond()))),
-        PROBE + ".inFlight", Long.toString(inFlight)));
+        PROBE + ".seconds", Long.toString(Math.max(2, Math.round(PROBE_PASSES * nodeBytes / fullBytesPerSecond())))));
+    if (!Concurrency.asksForThreads(settings)) {
+      long inFlight = (long) Math.ceil(PROBE_IN_FLIGHT / Math.sqrt(PhaseWork.costInGets(spec, spec.mix())));
+      defaults.put(PROBE + ".inFlight", Long.toString(inFlight));
+    }
     if (Emulation.isOn(settings)) {
       defaults.putAll(
           Map.of(Emulation.DILATION.name(), DILATION, OVERWRITES.name(), DILATED_OVERWRITES, "floor", "false"));
@@ -203,7 +211,7 @@ final class DiskLadder {
     }
     double most = phase.name().equals(Phase.RUN) && writeShare() > 0 ? Double.POSITIVE_INFINITY
         : CommonRate.applies(settings, phase) ? OTHER_OVERWRITES
-        : phase.name().equals(GAUGE) ? GAUGE_OVERWRITES
+        : phase.name().equals(GAUGE) ? Math.min(OWN_OVERWRITES, OVERWRITES.in(settings) / 3)
         : OWN_OVERWRITES;
     // No workload takes longer than one that is half writes.
     return Math.min(most, OVERWRITES.in(settings)) * records / Math.max(0.5, writeShare())
@@ -256,8 +264,8 @@ final class DiskLadder {
     scaleModel(scale(), DeviceSettings.BURST.in(settings))
         .ifPresent(text -> lines.put("notice", "this is " + text + "; --data 1GB is the full scale"));
     if (hasProbe()) {
-      lines.put("steps", "their rates and durations follow from the disk's utilisation; unless it is set, the base "
-          + "rate is two thirds of the first design's capacity");
+      lines.put("steps", "their durations are forecasts; unless it is set or recorded, the base rate is two thirds of "
+          + "the first design's capacity, which follows from the disk's utilisation");
     }
     if (settings.target().hasVirtualTime() && referenceLoad() > MAX_OPERATIONS_PER_SECOND) {
       lines.put("notice: the simulated CPU may saturate before the disk", "rates are then not compared");

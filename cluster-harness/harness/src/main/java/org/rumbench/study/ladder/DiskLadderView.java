@@ -75,24 +75,30 @@ final class DiskLadderView {
     blocks.add(new StudyView.MetricTable("The load that fills the disk, and the common step", summaries, LOAD_COLUMNS));
     blocks.add(new StudyView.Labels("limited by", each -> loadOf(each).map(load -> load.limit().words).orElse("")));
     blocks.add(LadderView.steps(measured));
-    blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of("Offered rates", summaries,
+    blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of(
+        "Offered rates, which are lower bounds unless a step was overloaded", summaries,
         List.of(LadderStudy.MAX_RATE, LadderStudy.RATE_AT_TARGET, LadderStudy.SUSTAINED_RATE, RateBounds.LOW,
             RateBounds.HIGH, LadderStudy.SPACE, LoadInterval.LOW, LoadInterval.HIGH))));
     blocks.add(new StudyView.Note(LOAD_NOTE + LadderView.NOTE + LadderView.caveats(measured)));
     List<CellSummary> firstPoint =
         measured.stream().filter(each -> each.sweep().equals(measured.getFirst().sweep())).toList();
     String finding = values(firstPoint, LOAD, "op/s that fill the disk")
-        + LadderView.caveat(measured, "Saturated by the CPU or by stalls before the disk is full",
-            each -> loadOf(each).filter(load -> !load.isReachable()).isPresent())
+        + (firstPoint.stream().anyMatch(each -> lowerLimit(each).isPresent())
+            ? " A design that saturates before its disk cannot reach the load in the table." : "")
         + LadderView.caveat(measured, "Measured at a short step, because the common one was too high",
             each -> loadOf(each).filter(load -> !load.step().phase().name().equals(Phase.RUN)).isPresent())
-        + SlowReads.sentence(measured) + scale(measured) + setUp(measured);
+        + SlowReads.sentence(firstPoint) + scale(measured) + setUp(measured);
     return new StudyView(LadderStudy.NAME, LadderView.TITLE, finding, true, blocks);
   }
 
   private static Optional<DiskLoad> loadOf(CellSummary summary) {
     return Optional.ofNullable(summary.shown().studyResults().get(LadderStudy.NAME)).map(StudyResult::observations)
         .flatMap(observations -> DiskLoad.of(Ladder.of(summary.shown(), observations), observations));
+  }
+
+  private static Optional<Double> lowerLimit(CellSummary summary) {
+    return Optional.ofNullable(summary.shown().studyResults().get(LadderStudy.NAME))
+        .flatMap(result -> DiskLoad.lowerLimit(result.observations()));
   }
 
   private static String scale(List<CellSummary> measured) {
@@ -148,6 +154,10 @@ final class DiskLadderView {
     for (CellSummary summary : summaries) {
       String value = summary.estimate(metric)
           .map(each -> each.median() == 0 ? "none" : Units.number(each.median())).orElse("unknown");
+      if (metric.equals(LOAD) && lowerLimit(summary).isPresent()) {
+        value = "at least " + Units.number(lowerLimit(summary).orElseThrow())
+            + loadOf(summary).map(load -> " (" + load.limit().words + ")").orElse("");
+      }
       String asterisk = summary.doubts(metric).isEmpty() ? "" : "*";
       byPoint.computeIfAbsent(summary.pointName(), _ -> new ArrayList<>())
           .add(Headlines.timed(summary.design()) + " "

@@ -80,8 +80,9 @@ record DiskLoad(Ladder.Step step, double operationsPerSecond, List<Double> block
     return order == 0 ? Limit.BUSY_TIME : order > 0 ? Limit.REQUESTS : Limit.BYTES;
   }
 
-  boolean isReachable() {
-    return limit != Limit.CPU && limit != Limit.STALLS;
+  /// The throughput at which a design saturated before its disk; empty if it filled the disk.
+  static Optional<Double> lowerLimit(Map<String, Double> observations) {
+    return Stream.of(CPU_LIMIT, STALL_LIMIT).flatMap(key -> Stream.ofNullable(observations.get(key))).findFirst();
   }
 
   Optional<BlockInterval> interval() {

@@ -129,7 +129,7 @@ record Ladder(List<Step> steps, double percentile, double targetNanos) {
     return step.responses().stream().mapToDouble(latency -> (double) nanosAt(latency, percentile)).reduce(1, Math::max);
   }
 
-  private Stream<Step> ascending() {
+  Stream<Step> ascending() {
     return steps.stream().sorted(Comparator.comparingDouble(Step::rate));
   }
 

@@ -156,6 +156,9 @@ final class LadderProbe implements Probe {
     Ladder.of(cell, observations).steps().forEach(step -> observe(step.phase(), timeline));
     countLargestCompactions(cell);
     List<Mark> marks = new ArrayList<>(withoutOwnDelays(cell));
+    // The throughput of a probe is no result.
+    marks.removeIf(mark -> disk.isPresent() && DiskLadder.PROBE.equals(mark.phase())
+        && (mark.kind() == MarkKind.TOO_SHORT || mark.kind() == MarkKind.NOT_STEADY));
     disk.flatMap(DiskSteps::mark).ifPresent(marks::add);
     for (Ladder.Step step : Ladder.of(cell, observations).steps()) {
       String name = step.phase().name();
@@ -209,6 +212,9 @@ final class LadderProbe implements Probe {
   /// The backlog of a step that is not sustained makes larger compactions than a lower rate ever would.
   private void countLargestCompactions(Cell cell) {
     List<Ladder.Step> steps = Ladder.of(cell, observations).steps();
+    if (disk.isPresent() && cell.phase(DiskLadder.PROBE).isPresent()) {
+      return; // So does the backlog of a probe, which precedes all steps.
+    }
     boolean areSustained = steps.stream().allMatch(Ladder.Step::isSustained);
     for (Ladder.Step step : steps) {
       String key = StepLoad.COMPACTIONS + step.phase().name();

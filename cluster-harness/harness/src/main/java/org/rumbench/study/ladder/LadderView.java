@@ -78,7 +78,7 @@ final class LadderView {
     List<List<String>> rows = new ArrayList<>();
     for (CellSummary summary : summaries) {
       Ladder ladder = ladders(summary).findFirst().orElseThrow();
-      for (Ladder.Step step : ladder.steps()) {
+      for (Ladder.Step step : ladder.ascending().toList()) {
         rows.add(List.of(Headlines.timed(summary.name()), number(step.rate()),
             number(Metric.READ_P99.ofPhase(step.phase()).orElse(Double.NaN)),
             number(Metric.WRITE_P99.ofPhase(step.phase()).orElse(Double.NaN)),
@@ -133,7 +133,7 @@ final class LadderView {
         + caveat(summaries, "Too few samples to judge a higher rate",
             each -> ladders(each).anyMatch(Ladder::hasHigherUnjudged))
         + caveat(summaries, "Never overloaded, so the limit may be higher",
-            each -> !DiskLadderView.hasOnlyCommonStep(each)
+            each -> !DiskLadderView.hasOnlyCommonStep(each) && each.estimate(LadderStudy.DISK_LOAD).isEmpty()
                 && ladders(each).flatMap(ladder -> ladder.steps().stream()).allMatch(Ladder.Step::isSustained))
         + caveat(summaries, "A step missed the largest compactions, so a longer one may have a worse tail",
             each -> ladders(each).anyMatch(Ladder::missesLargestCompactions))
@@ -167,7 +167,8 @@ final class LadderView {
     Ladder ladder = ladders(point.getFirst()).findFirst().orElseThrow();
     if (ladder.percentile() == chart.percentile && lines.stream().anyMatch(line -> !line.points().isEmpty())) {
       Estimate target = new Estimate(ladder.targetNanos() / 1e6, null, null, 1);
-      lines.add(new StudyView.Line("target", "target", new TreeMap<>(Map.of(0.0, target, ticks.lastKey(), target))));
+      lines.add(new StudyView.Line("target, " + Units.format(ladder.targetNanos(), "ns", Units::number), "target",
+          new TreeMap<>(Map.of(0.0, target, ticks.lastKey(), target))));
     }
     String title = chart.metric.title() + (point.getFirst().shown().isSimulated() ? " (modelled)" : "")
         + (point.getFirst().shown().hasEmulatedDisk() ? " (emulated)" : "");

@@ -146,6 +146,14 @@ class ConditionsTest {
   }
 
   @Test
+  void theProbeOfALadderHasTheThreadsAskedFor() throws IOException {
+    Files.writeString(file, "recordcount=30000\nthreadcount=7\n");
+
+    assertThat(plan("tail-latency", "threads=12").base().longOf("probe.inFlight")).isEqualTo(12);
+    assertThat(plan("tail-latency", "workload.spec=" + file).base().longOf("probe.inFlight")).isEqualTo(7);
+  }
+
+  @Test
   void theAdviceOnYcsbsTargetNamesTheCommonStep() throws IOException {
     Files.writeString(file, "recordcount=30000\ntarget=800\n");
 

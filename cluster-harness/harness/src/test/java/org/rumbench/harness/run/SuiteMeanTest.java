@@ -58,11 +58,20 @@ class SuiteMeanTest {
 
   /// In this run, throughput was not steady in B and D.
   @Test
-  void theFindingHasTheMeansOfTheTable() {
-    SuiteMean mean = SuiteMean.of(run, List.of(Metric.MAX_THROUGHPUT)).getFirst();
-
+  void theFindingQuotesNoMeanWithAWarning() {
     assertThat(RunAnswer.of(run, List.of()).sentence())
-        .startsWith("Throughput over A, B, C, D and F, best first: bitcask")
+        .startsWith("Throughput over A, B, C, D and F differs, but a warning affects").doesNotContain("*");
+  }
+
+  @Test
+  void theFindingHasTheMeansOfTheTable() {
+    List<Cell> cells = run.cells().stream().filter(cell -> !cell.id().matches(".*_point=[bd]_r1")).toList();
+    RunRecord steady =
+        new RunRecord(run.schemaVersion(), run.id(), run.provenance(), run.experiment(), run.floor(), cells, "");
+    SuiteMean mean = SuiteMean.of(steady, List.of(Metric.MAX_THROUGHPUT)).getFirst();
+
+    assertThat(RunAnswer.of(steady, List.of()).sentence())
+        .startsWith("Throughput over A, C and F, best first: bitcask")
         .contains(mean.entries().stream().map(mean::text).toList());
   }
 

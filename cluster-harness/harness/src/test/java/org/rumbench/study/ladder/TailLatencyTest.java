@@ -97,6 +97,12 @@ class TailLatencyTest {
   }
 
   @Test
+  void withoutTheDiskOnlyTheStepsOfACommonRateRun() {
+    assertThat(plan(Map.of("ladder.fitDevice", "false", CommonRate.BASE, "1000")).cells().getFirst().phases())
+        .map(PhasePlan::name).containsExactly("step1", "run", "step3", "step4", "step5", "step6", "step7", "step8");
+  }
+
+  @Test
   void aRunWithoutADeviceIsRefused() {
     assertThatThrownBy(() -> plan(Map.of("device", "none"))).hasMessageContaining("needs a modelled device");
   }
@@ -128,14 +134,14 @@ class TailLatencyTest {
   @Test
   @Tag("deep")
   void theFirstScreenHasTheLoadThatFillsTheDiskWhichAHigherStepConfirms(@TempDir Path directory) throws Exception {
-    StoredRun run = run(directory, "engines=bitcask workload.dataBytes=40MB ladder.overwrites=0.5");
+    StoredRun run = run(directory, "engines=bitcask workload.dataBytes=40MB ladder.overwrites=3");
     RunAnswer answer = answer(run);
 
     assertThat(utilisation(run, "run")).isBetween(0.5, 0.8);
     assertThat(utilisation(run, "own90")).isBetween(0.83, 0.97);
     assertThat(answer.chart()).isInstanceOfSatisfying(StudyView.Curves.class, chart -> {
       assertThat(chart.title()).isEqualTo("Read response p99 (modelled)");
-      assertThat(chart.lines()).map(StudyView.Line::name).containsExactly("bitcask (default)", "target");
+      assertThat(chart.lines()).map(StudyView.Line::name).containsExactly("bitcask (default)", "target, 20 ms");
       assertThat(chart.xTicks().keySet()).allMatch(tick -> tick % 500 == 0);
     });
     assertThat(answer.details()).contains("reads waited longest", "scale model");
@@ -152,6 +158,7 @@ class TailLatencyTest {
         + "workload.ycsb.readproportion=0 workload.ycsb.updateproportion=1 ladder.steps=common "
         + "gauge.seconds=1 run.seconds=1");
 
+    assertThat(answer(run).sentence()).containsPattern("leveled at least [0-9,]+ \\(CPU\\)");
     assertThat(answer(run).table().rows()).hasSize(2).allSatisfy(row -> {
       assertThat(row.label()).isEqualTo("CPU");
       assertThat(row.entries().getFirst().verdicts()).isNotEmpty().noneMatch(PairVerdict::isCompared);

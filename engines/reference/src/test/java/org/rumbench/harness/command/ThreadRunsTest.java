@@ -89,7 +89,7 @@ class ThreadRunsTest {
         "engine.planted.options", "fault=slow"));
 
     assertThat(RunAnswer.of(run, List.of()).warnings())
-        .anyMatch(warning -> warning.remedy().equals("--set cluster.storageThreads=17"));
+        .anyMatch(warning -> warning.remedy().text().endsWith("--set cluster.storageThreads=17"));
   }
 
   @ParameterizedTest
