@@ -17,6 +17,7 @@ import org.rumbench.analysis.OfferedRate;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Rivals;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.SweepAxis;
 import org.rumbench.analysis.Uncertainty;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
@@ -61,8 +62,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
       return pairs(view, metrics);
     }
     // Named points have no order, and their names do not fit below a small chart.
-    boolean areNamed = view.points().stream().flatMap(point -> point.values().stream())
-        .anyMatch(value -> !SweepSection.isNumber(value));
+    boolean areNamed = SweepAxis.of(view.run()).isEmpty()
+        && view.points().stream().flatMap(point -> point.values().stream())
+            .anyMatch(value -> !SweepSection.isNumber(value));
     if (areNamed && view.designs().size() == 1) {
       return bars(view, metrics, rivals);
     }
@@ -183,10 +185,12 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   }
 
   private static AnswerCards curves(View view, List<Metric> metrics) {
-    String key = view.run().experiment().sweepKeys().getFirst();
+    Optional<SweepAxis> axis = SweepAxis.of(view.run());
+    String key = axis.map(SweepAxis::key).orElse(view.run().experiment().sweepKeys().getFirst());
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     SequencedMap<String, Figures.Key> legend = new LinkedHashMap<>();
-    Table table = new Table("Median of the repeats", List.of("design", "metric", Units.plain(key), "median"));
+    Table table = new Table("Median of the repeats",
+        List.of("design", "metric", axis.map(SweepAxis::title).orElse(Units.plain(key)), "median"));
     for (Metric metric : metrics) {
       Optional<SweepCurve> curve = SweepCurve.of(view, key, metric);
       if (curve.isPresent() && cards.size() < MOST_CURVES && curve.get().series().size() <= MOST_LINES) {
@@ -195,7 +199,8 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
             curve.get().small()));
         curve.get().legend().forEach(each -> legend.putIfAbsent(each.name(), each));
         curve.get().series().forEach(series -> series.points().forEach(point -> table.row(series.name(),
-            List.of(metric.title() + ", " + metric.unit(), curve.get().valueAt(point.x()), Text.number(point.y())))));
+            List.of(metric.title() + ", " + metric.unit(), curve.get().valueAt(point.x()),
+                withEnds(new Estimate(point.y(), point.low(), point.high(), 1))))));
       }
     }
     return new AnswerCards(cards, List.copyOf(legend.values()), table);

@@ -16,6 +16,7 @@ import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Warning;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.Chart;
+import org.rumbench.report.draw.CurveCard;
 import org.rumbench.report.draw.GridCard;
 import org.rumbench.report.draw.Legend;
 import org.rumbench.report.draw.Page;
@@ -60,8 +61,12 @@ final class AnswerSection {
 
     String chart = figure(view, answer, cards);
     BarTable table = new BarTable(view, answer.table());
+    boolean hasCurves = answer.chart() != null || cards.cards().values().stream().anyMatch(CurveCard.class::isInstance);
     boolean isTableFirst = !table.isEmpty()
-        && (chart.isEmpty() || (answer.chart() == null && answer.table().rows().size() <= MAX_OPEN_ROWS));
+        && (chart.isEmpty() || (!hasCurves && answer.table().rows().size() <= MAX_OPEN_ROWS));
+    if (answer.chart() != null && !chart.isEmpty()) {
+      view.figures().markLastAsAnswer();
+    }
     String template = "";
     if (isTableFirst) {
       template = keepScreen(view, heading, answer, table::draw, table.caption() + " " + Placing.LEGEND);
@@ -70,8 +75,13 @@ final class AnswerSection {
           ? width -> Legend.above(picture(view, cards).draw(width), cards.legend())
           : view.figures().last(), String.join(" ", finding.conditions()));
     }
-    Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep(
-        "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card)));
+    Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> {
+      view.figures().keep(
+          "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card);
+      if (answer.chart() == null && answer.metrics().contains(metric)) {
+        view.figures().markLastAsAnswer();
+      }
+    }));
     if (cards.cards().size() > 1 && isScoreboard(cards)) {
       List<String> notes = List.of(Warning.line(answer.warnings()));
       view.figures().keep("scoreboard", COLUMN_WIDTH, List.of(),

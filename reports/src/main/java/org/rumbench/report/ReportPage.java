@@ -1,7 +1,6 @@
 package org.rumbench.report;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,15 +116,18 @@ public final class ReportPage {
     return drawn(run, studies).files(column);
   }
 
+  /// The files of a run's figures by name, and the names of the few that answer its question.
+  public record Export(SequencedMap<String, String> files, List<String> answer) {}
+
   /// Those files, and for each figure its values as CSV and its caption as text.
-  public static SequencedMap<String, String> figuresWithData(
-      StoredRun run, List<StudyView> studies, @Nullable ColumnWidth column) throws IOException {
+  public static Export figuresWithData(StoredRun run, List<StudyView> studies, @Nullable ColumnWidth column)
+      throws IOException {
     Figures figures = drawn(run, studies);
     SequencedMap<String, String> files = figures.files(column);
     files.putAll(figures.companions(whiskers(run.record()), "Rumbench run " + run.record().id()
         + (run.record().cells().stream().anyMatch(Cell::hasEmulatedDisk) ? ", on an emulated disk" : "")
         + (run.record().cells().stream().anyMatch(Cell::isSimulated) ? ", simulated." : ".")));
-    return files;
+    return new Export(files, figures.answer());
   }
 
   /// The wanted figures as HTML for a [ManualPage], by file name.
@@ -219,7 +221,7 @@ public final class ReportPage {
     List<String> plan = run.experiment().plan();
     return plan == null
         ? List.of()
-        : List.of(plan.stream().filter(line -> line.matches("(workload|records|target): .*"))
+        : List.of(plan.stream().filter(line -> line.matches("(sweep|workload|records|target): .*"))
             .map(PlanWords::plain).map(line -> line.substring(line.indexOf(": ") + 2))
             .collect(Collectors.joining(" · "))
             + (plan.stream().anyMatch(line -> line.startsWith("target: ")) ? "" : commonCluster(run))
@@ -320,8 +322,7 @@ public final class ReportPage {
 
   private static boolean hasSharedLoops(RunRecord run) {
     return run.cells().stream().filter(cell -> cell.target().equals("embedded")).anyMatch(cell -> {
-      Map<String, String> configuration = new HashMap<>(run.provenance().configuration());
-      configuration.putAll(cell.sweep());
+      Map<String, String> configuration = run.provenance().configurationAt(cell.sweep());
       String loops = configuration.getOrDefault("cluster.eventLoops", "0");
       String nodes = configuration.getOrDefault("cluster.nodes", "1");
       return loops.matches("[1-9][0-9]{0,8}") && nodes.matches("[0-9]{1,9}")

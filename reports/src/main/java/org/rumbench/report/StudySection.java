@@ -186,14 +186,18 @@ final class StudySection {
       if (!points.isEmpty()) {
         String style =
             line.isForecast() ? view.style(line.design()) + " forecast" : style(view, designs, curves.lines().indexOf(line));
-        series.add(new LineChart.Series(line.name(), style, hasMarkers && !line.isForecast(), points));
+        boolean isMeasured = !line.isForecast() && !line.design().equals(StudyView.Line.TARGET);
+        series.add(new LineChart.Series(line.name(), style, hasMarkers && isMeasured, points));
         if (line.isForecast()) {
           ends.put(line.design(), new LineChart.End(line.design(), series.getLast()));
         }
       }
     }
-    List<Scale.Tick> ticks =
-        curves.xTicks().entrySet().stream().map(tick -> new Scale.Tick(tick.getKey(), tick.getValue())).toList();
+    double largest = series.stream().flatMap(each -> each.points().stream()).mapToDouble(LineChart.Point::x)
+        .reduce(0, Math::max);
+    List<Scale.Tick> ticks = curves.xTicks().isEmpty()
+        ? Scale.linear(largest, 0, 1).ticks()
+        : curves.xTicks().entrySet().stream().map(tick -> new Scale.Tick(tick.getKey(), tick.getValue())).toList();
     boolean ticksHaveUnits = ticks.stream().allMatch(tick -> tick.label().matches("[\\d.]+ \\p{L}+"));
     String xTitle = ticksHaveUnits ? curves.xTitle().replaceFirst(", [^,]*$", "") : curves.xTitle();
     LineChart chart = new LineChart(curves.title(),

@@ -12,6 +12,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.SweepAxis;
 import org.rumbench.analysis.Uncertainty;
 import org.rumbench.analysis.Units;
 import org.rumbench.report.draw.Figures;
@@ -24,7 +25,7 @@ import org.rumbench.result.Goal;
 import org.rumbench.result.MarkKind;
 
 /// One metric over one swept option: a line for each design and, if more options are swept, for each point of the
-/// others. Next to it, a thin line shows the forecast of the design's own cost model.
+/// others. Only the table has the forecast of a design's own cost model.
 ///
 /// @param metric what is drawn
 /// @param axis   the option's values
@@ -39,8 +40,9 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
 
   /// The curve of a metric; empty if nothing was measured.
   static Optional<SweepCurve> of(View view, String key, Metric metric) {
-    List<String> values = values(view, key);
-    Positions positions = Positions.of(values);
+    Optional<SweepAxis> quantities = SweepAxis.of(view.run(), key);
+    List<String> values = quantities.map(axis -> List.copyOf(axis.values().values()))
+        .orElse(view.points().stream().map(point -> point.getOrDefault(key, "")).distinct().toList());
     List<LineChart.Series> series = new ArrayList<>();
     List<Figures.Key> legend = new ArrayList<>();
     Table table = new Table(metric.spec().heading(), List.of("design", Units.plain(key), "median", "interval",
@@ -50,16 +52,14 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
       for (SortedMap<String, String> others : variants) {
         String name = design + (others.isEmpty() ? "" : " (" + words(others) + ")");
         List<LineChart.Point> points = new ArrayList<>();
-        List<LineChart.Point> forecasts = new ArrayList<>();
         for (String value : values) {
           SortedMap<String, String> point = new TreeMap<>(others);
           point.put(key, value);
           Optional<CellSummary> summary = view.summaries().stream()
               .filter(each -> each.design().equals(design) && each.sweep().equals(point)).findFirst();
-          double x = positions.at(value);
+          double x = quantities.map(axis -> axis.at(value)).orElse((double) values.indexOf(value));
           OptionalDouble forecast = summary.map(each -> metric.forecast(each.shown())).orElse(OptionalDouble.empty());
           if (forecast.isPresent()) {
-            forecasts.add(LineChart.Point.of(x, forecast.getAsDouble()));
             table.row(name + FORECAST, List.of(value, Text.number(forecast.getAsDouble()), "", ""));
           }
           Optional<Estimate> estimate = summary.filter(each -> !each.warnings(metric).contains(MarkKind.OVERLOADED))
@@ -73,35 +73,21 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
         String style = variants.size() == 1
             ? view.style(design)
             : Palette.variant(view.style(design), variants.indexOf(others), view.designs().size() == 1);
-        add(series, legend, name, style, true, points);
-        add(series, legend, name + FORECAST, style + FORECAST, false, forecasts);
+        if (!points.isEmpty()) {
+          series.add(new LineChart.Series(name, style, true, points));
+          // Names have no line between them.
+          legend.add(new Figures.Key(style + (quantities.isPresent() ? "" : " point"), name));
+        }
       }
     }
-    LineChart.Points points = positions.areNumbers ? LineChart.Points.SPREAD : LineChart.Points.APART;
-    if (!positions.areNumbers) {
-      // Only markers are drawn, and forecasts have none.
-      legend.removeIf(each -> each.style().endsWith(FORECAST));
-      legend.replaceAll(each -> new Figures.Key(each.style() + " point", each.name()));
-    }
-    return series.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new SweepCurve(metric,
-            new LineChart.Axis(Units.plain(key), positions.ticks, positions.isLog, points, "none"), series, legend,
-            table));
+    LineChart.Axis axis = quantities.map(SweepCurve::axis).orElseGet(() -> axis(Units.plain(key), values));
+    return Optional.of(new SweepCurve(metric, axis, series, legend, table)).filter(_ -> !series.isEmpty());
   }
 
   private static String words(SortedMap<String, String> settings) {
     return settings.entrySet().stream()
         .map(each -> (each.getKey().equals(Goal.POINT) ? "" : Units.plain(each.getKey()) + " ") + each.getValue())
         .collect(Collectors.joining(", "));
-  }
-
-  private static void add(List<LineChart.Series> series, List<Figures.Key> legend, String name, String style,
-      boolean hasMarkers, List<LineChart.Point> points) {
-    if (!points.isEmpty()) {
-      series.add(new LineChart.Series(name, style, hasMarkers, points));
-      legend.add(new Figures.Key(style, name));
-    }
   }
 
   /// The text of a value of the option.
@@ -120,41 +106,27 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
         Headlines.title(metric) + (metric.unit().isEmpty() ? "" : ", " + metric.unit()), false, series);
   }
 
-  /// Where the values of an option lie: numbers by their value, names side by side.
-  private record Positions(List<String> values, boolean areNumbers, boolean isLog, List<Scale.Tick> ticks) {
-    static Positions of(List<String> values) {
-      if (!values.stream().allMatch(SweepSection::isNumber) || values.size() < 2) {
-        List<Scale.Tick> ticks = new ArrayList<>(List.of(new Scale.Tick(-0.5, "")));
-        for (int i = 0; i < values.size(); i++) {
-          ticks.add(new Scale.Tick(i, values.get(i)));
-        }
-        ticks.add(new Scale.Tick(values.size() - 0.5, ""));
-        return new Positions(values, false, false, ticks);
-      }
-      double low = Double.parseDouble(values.getFirst());
-      double high = Double.parseDouble(values.getLast());
-      boolean isLog = low > 0 && high / low >= FAR;
-      double ratio = Math.pow(high / low, MARGIN);
-      double margin = MARGIN * (high - low);
-      List<Scale.Tick> ticks = new ArrayList<>(List.of(new Scale.Tick(isLog ? low / ratio : low - margin, "")));
-      values.forEach(value -> ticks.add(new Scale.Tick(Double.parseDouble(value), value)));
-      ticks.add(new Scale.Tick(isLog ? high * ratio : high + margin, ""));
-      return new Positions(values, true, isLog, ticks);
-    }
-
-    double at(String value) {
-      return areNumbers ? Double.parseDouble(value) : values.indexOf(value);
-    }
+  /// The swept values are the ticks.
+  private static LineChart.Axis axis(SweepAxis swept) {
+    double low = swept.values().firstKey();
+    double high = swept.values().lastKey();
+    boolean isLog = low > 0 && high / low >= FAR;
+    double ratio = Math.pow(high / low, MARGIN);
+    double margin = MARGIN * (high - low);
+    List<Scale.Tick> ticks = new ArrayList<>(List.of(new Scale.Tick(isLog ? low / ratio : low - margin, "")));
+    swept.values().keySet().forEach(value -> ticks.add(new Scale.Tick(value, SweepAxis.label(value))));
+    ticks.add(new Scale.Tick(isLog ? high * ratio : high + margin, ""));
+    return new LineChart.Axis(swept.title(), ticks, isLog, LineChart.Points.SPREAD, "value");
   }
 
-  /// Values of a key, in order of number where all are numbers.
-  private static List<String> values(View view, String key) {
-    List<String> values =
-        new ArrayList<>(new LinkedHashSet<>(view.points().stream().map(point -> point.getOrDefault(key, "")).toList()));
-    if (values.stream().allMatch(SweepSection::isNumber)) {
-      values.sort((a, b) -> Double.compare(Double.parseDouble(a), Double.parseDouble(b)));
+  /// Names lie side by side.
+  private static LineChart.Axis axis(String title, List<String> names) {
+    List<Scale.Tick> ticks = new ArrayList<>(List.of(new Scale.Tick(-0.5, "")));
+    for (int i = 0; i < names.size(); i++) {
+      ticks.add(new Scale.Tick(i, names.get(i)));
     }
-    return values;
+    ticks.add(new Scale.Tick(names.size() - 0.5, ""));
+    return new LineChart.Axis(title, ticks, false, LineChart.Points.APART, "none");
   }
 
   private static List<SortedMap<String, String>> others(View view, String key) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.SweepAxis;
 import org.rumbench.analysis.Units;
 import org.rumbench.report.draw.Choice;
 
@@ -15,7 +16,12 @@ final class SweepSection {
   static String html(View view) {
     StringBuilder html = new StringBuilder();
     int number = 0;
+    // Without lines, the markers of crossed values look alike, and the curves over a quantity have the same data.
+    boolean hasCurves = SweepAxis.of(view.run()).isPresent();
     for (String key : view.run().experiment().sweepKeys()) {
+      if (hasCurves && SweepAxis.of(view.run(), key).isEmpty()) {
+        continue;
+      }
       Choice choice = new Choice("sweep" + number++, "Metric over " + key);
       for (Metric metric : metrics(view)) {
         SweepCurve.of(view, key, metric).ifPresent(curve -> choice.add(metric.title(), view.figures().wide(
@@ -28,11 +34,12 @@ final class SweepSection {
     return html.toString();
   }
 
-  /// Those that the experiment names, then every other that is not 0 everywhere.
+  /// Those that the experiment names, then every other that is measured and not 0 everywhere.
   private static Set<Metric> metrics(View view) {
     Set<Metric> metrics = new LinkedHashSet<>(view.asked());
-    MetricCatalogue.of(view.run()).stream().filter(metric -> view.summaries().stream()
-        .flatMap(summary -> summary.estimate(metric).stream()).anyMatch(estimate -> estimate.median() != 0))
+    MetricCatalogue.of(view.run()).stream().filter(metric -> !metric.key().contains("forecast"))
+        .filter(metric -> view.summaries().stream()
+            .flatMap(summary -> summary.estimate(metric).stream()).anyMatch(estimate -> estimate.median() != 0))
         .forEach(metrics::add);
     return metrics;
   }

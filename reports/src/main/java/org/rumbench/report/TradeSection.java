@@ -9,6 +9,7 @@ import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Placing;
+import org.rumbench.analysis.Uncertainty;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
@@ -62,7 +63,7 @@ final class TradeSection {
             view.at(point).stream().filter(each -> each.design().equals(design)).findFirst()
                 .filter(each -> !trade.x().equals(Metric.MEMORY_PER_KEY) || Placing.isRanked(trade.x(), each));
         Optional<Estimate> x = summary.flatMap(each -> each.estimate(trade.x()));
-        Optional<Estimate> y = summary.flatMap(each -> each.estimate(trade.y()));
+        Optional<Estimate> y = summary.flatMap(each -> Uncertainty.of(trade.y(), each));
         if (x.isPresent() && y.isPresent()) {
           points.add(new LineChart.Point(x.get().median(), y.get().median(), y.get().low(), y.get().high(),
               String.join(", ", point.values())));

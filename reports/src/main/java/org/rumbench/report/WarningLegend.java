@@ -24,7 +24,9 @@ final class WarningLegend {
   static List<Figures.Key> append(List<Figures.Key> legend, List<CellSummary> drawn, List<Metric> metrics) {
     Map<MarkKind, List<CellSummary>> affected = new EnumMap<>(MarkKind.class);
     for (CellSummary summary : drawn) {
-      metrics.stream().flatMap(metric -> summary.doubts(metric).stream()).distinct()
+      metrics.stream().flatMap(metric -> summary.doubts(metric).stream()
+              .filter(kind -> kind != MarkKind.UNSETTLED || summary.estimate(metric).isPresent()))
+          .distinct()
           .forEach(kind -> affected.computeIfAbsent(kind, _ -> new ArrayList<>()).add(summary));
     }
     List<Figures.Key> keys = new ArrayList<>(legend);

@@ -54,7 +54,7 @@ class PaperFiguresTest {
   void aCardHasAnAxisItsValuesAndACaption() throws IOException {
     StoredRun run = RunFixture.write(new RunStore(root),
         new RunFixture.Plan("r", 7, List.of("leveled", "bitcask"), "", List.of(), 7, 4, 150, "", ""));
-    Map<String, String> files = ReportPage.figuresWithData(run, List.of(), ColumnWidth.parse("85mm"));
+    Map<String, String> files = ReportPage.figuresWithData(run, List.of(), ColumnWidth.parse("85mm")).files();
     Estimate writes = CellSummary.of(run.record()).getFirst().estimate(Metric.ENGINE_WRITE).orElseThrow();
 
     assertThat(files.get("card-engine-write.svg")).contains("class=\"tick\"").doesNotContain("class=\"card\"");
@@ -64,6 +64,18 @@ class PaperFiguresTest {
             + "\n");
     assertThat(files.keySet()).filteredOn(name -> name.endsWith(".svg") && !name.equals("first-screen.svg"))
         .allSatisfy(name -> assertThat(files).containsKeys(name.replace(".svg", ".csv"), name.replace(".svg", ".txt")));
+  }
+
+  @Test
+  void theAnswerOfASweepIsItsCurves() throws IOException {
+    StoredRun run = RunFixture.write(new RunStore(root), new RunFixture.Plan(
+        "r", 7, List.of("leveled", "bitcask"), "value-bytes", List.of("100", "1kB", "10000"), 2, 2, 50, "", ""));
+    ReportPage.Export export = ReportPage.figuresWithData(run, List.of(), ColumnWidth.parse("85mm"));
+
+    assertThat(export.answer()).containsExactly("card-engine-space.svg");
+    assertThat(export.files().get("card-engine-space.svg")).contains(">value-bytes, B<", ">10,000<", "whisker\"")
+        .doesNotContain("forecast\"", "…");
+    assertThat(export.files().get("card-engine-space.csv")).containsPattern("leveled,1000,[0-9.]+,[0-9.]+,[0-9.]+");
   }
 
   @Test

@@ -314,7 +314,8 @@ final class ReportPageTest {
         "<select data-panels=\"sweep0\"><option value=\"0\">Space amplification, engine, final</option>");
     assertThat(sweep).contains("Metric over workload.valueBytes").contains("whisker")
         .contains("<option value=\"1\">Throughput, max phase</option>").contains("Verdicts");
-    assertThat(sweep).contains("leveled forecast").contains("class=\"line s0 d0 forecast\"");
+    assertThat(sweep).as("a forecast is only in the table").contains("leveled forecast")
+        .doesNotContain("class=\"line s0 d0 forecast\"");
   }
 
   /// Goal: the page tells repeats that were measured, not those that were planned. Method: one of five interrupted.

@@ -30,7 +30,7 @@ class TimeOverlayTest {
 
   @Test
   void oneExportedChartHasAllDesigns() throws IOException {
-    Map<String, String> files = ReportPage.figuresWithData(run(), List.of(), null);
+    Map<String, String> files = ReportPage.figuresWithData(run(), List.of(), null).files();
 
     assertThat(List.of("throughput", "space-of-all-nodes", "backlog-of-all-nodes"))
         .allSatisfy(name -> assertThat(files.get(name + "-over-time.csv")).contains("\nleveled,", "\nbitcask,"));

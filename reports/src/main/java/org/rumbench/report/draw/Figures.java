@@ -19,6 +19,7 @@ public final class Figures {
   private static final int LONGEST_NAME = 90;
 
   private final SequencedMap<String, Export> exports = new LinkedHashMap<>();
+  private final List<String> answer = new ArrayList<>();
   private final boolean isLarge;
   private final String timelineFile;
   private int count;
@@ -99,6 +100,16 @@ public final class Figures {
       free = name + "-" + number;
     }
     exports.put(free + ".svg", export);
+  }
+
+  /// Counts the chart that was registered last among the few that answer the run's question.
+  public void markLastAsAnswer() {
+    answer.add(exports.lastEntry().getKey());
+  }
+
+  /// The file names of those few.
+  public List<String> answer() {
+    return List.copyOf(answer);
   }
 
   /// The chart that was registered last, with its legend.

@@ -101,13 +101,27 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
 
   @Override
   public Svg drawForPrint(double width) {
-    return draw(width, Math.min(HEIGHT, 100 + 0.4 * width));
+    // A title that is too long for the column wraps upwards.
+    List<String> lines = yTitle.isEmpty() ? List.of("") : Text.lines(yTitle, width - LEFT);
+    Svg chart = new LineChart(label, x, lines.getLast(), isLogY, series, ends)
+        .draw(width, Math.min(HEIGHT, 100 + 0.4 * width));
+    if (lines.size() == 1) {
+      return chart;
+    }
+    double above = Svg.LINE * (lines.size() - 1);
+    Svg titled = new Svg(width, chart.height() + above, label).with(0, above, chart);
+    for (int line = 0; line < lines.size() - 1; line++) {
+      titled.label("axis", LEFT - 6, TOP - 10 + Svg.LINE * line, "start", lines.get(line));
+    }
+    return titled;
   }
 
   @Override
   public List<PlottedValue> values() {
     return series.stream().flatMap(each -> each.points.stream()
-        .map(point -> new PlottedValue(each.name, x.valueAt(point.x), point.y, point.low, point.high))).toList();
+        .map(point -> new PlottedValue(
+            each.name + (point.label.isEmpty() || point.label.equals(RING) ? "" : " (" + point.label + ")"),
+            x.valueAt(point.x), point.y, point.low, point.high))).toList();
   }
 
   /// Draws the chart in a box.

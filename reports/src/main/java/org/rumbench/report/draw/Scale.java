@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /// Mapping of values to pixels along one axis, with its ticks.
 ///
@@ -14,6 +16,8 @@ import java.util.List;
 /// @param isLog whether equal distances are equal ratios
 public record Scale(double low, double high, double from, double to, boolean isLog) {
   private static final int TICKS = 5;
+  /// Labels at 1, 2 and 5 that would be closer give way to those at the powers of ten.
+  private static final double MIN_TICK_PIXELS = 12;
 
   /// A mark on an axis.
   public record Tick(double value, String label) {}
@@ -29,11 +33,20 @@ public record Scale(double low, double high, double from, double to, boolean isL
     return new Scale(low, high > low ? high : low + 1, from, to, false);
   }
 
-  /// A logarithmic scale over whole decades; values must be positive.
+  /// A logarithmic scale between the nearest ticks at 1, 2 or 5 times a power of ten; values must be positive.
   static Scale log(double smallest, double largest, double from, double to) {
-    double low = Math.pow(10, Math.floor(Math.log10(Math.max(1e-9, smallest)) + 1e-9));
-    double high = Math.pow(10, Math.ceil(Math.log10(Math.max(low * 1.0001, largest)) - 1e-9));
-    return new Scale(low, Math.max(high, low * 10), from, to, true);
+    double least = Math.max(1e-9, smallest);
+    double low = roundValues(least / 10, least).max().orElseThrow();
+    double most = Math.max(largest, 1.5 * low);
+    return new Scale(low, roundValues(most, 10 * most).min().orElseThrow(), from, to, true);
+  }
+
+  /// 1, 2 and 5 times the powers of ten, in order.
+  private static DoubleStream roundValues(double low, double high) {
+    return IntStream.rangeClosed((int) Math.floor(Math.log10(low)), (int) Math.ceil(Math.log10(high))).boxed()
+        .flatMapToDouble(exponent -> IntStream.of(1, 2, 5)
+            .mapToDouble(lead -> BigDecimal.valueOf(lead, -exponent).doubleValue()))
+        .filter(value -> value >= low * (1 - 1e-9) && value <= high * (1 + 1e-9));
   }
 
   /// Pixel of a value; values outside are drawn at the edge.
@@ -53,9 +66,10 @@ public record Scale(double low, double high, double from, double to, boolean isL
   public List<Tick> ticks() {
     List<Tick> ticks = new ArrayList<>();
     if (isLog) {
-      for (double value = low; value <= high * 1.0001; value *= 10) {
-        ticks.add(new Tick(value, label(value)));
-      }
+      boolean hasRoom = Math.abs(to - from) * Math.log(2) / Math.log(high / low) >= MIN_TICK_PIXELS;
+      List<Tick> all = roundValues(low, high).mapToObj(value -> new Tick(value, label(value))).toList();
+      List<Tick> decades = all.stream().filter(tick -> tick.label.matches("[0.]*10*[kM]?")).toList();
+      ticks.addAll(hasRoom || decades.size() < 2 ? all : decades);
     } else {
       double step = step(high - low);
       for (double value = Math.ceil(low / step) * step; value <= high + step * 1e-6; value += step) {

@@ -240,7 +240,7 @@ final class AnswerSentence {
     return bareNoun(metric) + OfferedRate.suffix(measured(metric), metric);
   }
 
-  private String bareNoun(Metric metric) {
+  String bareNoun(Metric metric) {
     boolean isModelled = metric.isTimed() && measured(metric).stream().allMatch(each -> each.shown().isSimulated());
     boolean isOfOverwrites = measured(metric).stream().allMatch(each -> AgedStore.isAgeing(each.shown()))
         && !PreparedMetrics.isAnsweredByAgeing(metric, rivals.summaries());

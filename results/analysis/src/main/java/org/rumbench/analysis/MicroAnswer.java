@@ -20,6 +20,8 @@ public final class MicroAnswer {
       List.of("benchmark", "of", "score", "error (99.9 %)", "against the best", MicroAnswer.ALLOCATION);
   /// The condition that is too long for [#parameters].
   public static final String JVM_FLAGS = "JVM flags";
+  /// The condition with the engine options that were set.
+  public static final String OPTIONS = "options";
   /// The name of the allocation without JMH's tear-down, among a result's other figures.
   public static final String ALLOCATION = "allocated, B/op";
 

@@ -81,7 +81,9 @@ public final class MicroComparison {
   private static List<SetupDifference> otherConditions(MicroResult before, MicroResult after) {
     Map<String, String> first = MicroGroup.conditions(before);
     Map<String, String> second = MicroGroup.conditions(after);
-    return before.otherConditions(after).stream().filter(name -> !name.equals("forks"))
+    // Engine options are what a comparison is meant to vary.
+    return before.otherConditions(after).stream()
+        .filter(name -> !name.equals("forks") && !name.equals(MicroAnswer.OPTIONS))
         .map(name -> new SetupDifference(name, first.get(name), second.get(name), false)).toList();
   }
 

@@ -49,17 +49,19 @@ public record NextStep(String purpose, String command, String experiment, Map<St
   }
 
   private static Optional<NextStep> adding(RunRecord run, String purpose, Remedy remedy) {
-    return Optional.of(new NextStep(purpose, run.provenance().commandLine() + remedy.options(), "", remedy.settings()))
+    return Optional.of(new NextStep(purpose, remedy.addedTo(run.provenance().commandLine()), "", remedy.settings()))
         .filter(_ -> !remedy.settings().isEmpty());
   }
 
-  /// For the run's designs and its YCSB workload. A trace, a workload file and plugins would need the user's paths.
+  /// For the run's designs and its YCSB workload. A trace, a workload file and plugins would need the user's paths,
+  /// and a sweep has no single workload.
   private static Optional<NextStep> tailLatency(RunRecord run) {
     Map<String, String> configuration = run.provenance().configuration();
     String workload = configuration.getOrDefault("workload.spec", "");
     String designs = String.join(",", run.experiment().designs());
     if (!workload.matches("[a-f]") || !designs.matches("[\\w,-]+") || configuration.containsKey("plugins.files")
-        || !configuration.getOrDefault("workload.trace", "-").equals("-")) {
+        || !configuration.getOrDefault("workload.trace", "-").equals("-")
+        || run.provenance().commandLine().contains(" --sweep ")) {
       return Optional.empty();
     }
     Map<String, String> settings = new TreeMap<>();

@@ -52,7 +52,7 @@ public final class PointLabels {
     if (label != null) {
       return label.replace("{}", grouped(value));
     }
-    if (key.equals("workload.spec") && value.matches("[a-f]")) {
+    if (key.matches("workload(\\.spec)?") && value.matches("[a-f]")) {
       return "YCSB " + value.toUpperCase(Locale.ROOT);
     }
     if (key.equals("target") && value.equals("embedded")) {

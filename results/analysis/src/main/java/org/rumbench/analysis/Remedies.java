@@ -1,5 +1,6 @@
 package org.rumbench.analysis;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.rumbench.result.AgedStore;
@@ -71,7 +72,7 @@ record Remedies(RunRecord run) {
       return Remedy.advice("give phase " + phase + " more operations");
     }
     String key = phase + ".seconds";
-    return setting(PHASE_OVERWRITES) > 0 || run.experiment().sweepKeys().contains(key)
+    return setting(PHASE_OVERWRITES) > 0 || isSwept(key)
         ? inFile(key)
         : Remedy.set(key, seconds);
   }
@@ -144,14 +145,21 @@ record Remedies(RunRecord run) {
 
   /// The command line must not override what the experiment varies.
   private Remedy set(String key, long value) {
-    boolean isVaried = run.experiment().sweepKeys().contains(key)
+    boolean isVaried = isSwept(key)
         || run.provenance().configuration().entrySet().stream()
             .anyMatch(each -> each.getKey().matches("(point|alias)\\..*") && each.getValue().contains(key));
     return isVaried ? inFile(key) : Remedy.set(key, value);
   }
 
-  private static Remedy inFile(String key) {
-    return Remedy.advice((key.endsWith(".rate") ? "lower " : "raise ") + key + " in the experiment file");
+  private boolean isSwept(String key) {
+    List<String> swept = run.experiment().sweepKeys();
+    return swept.contains(key) || swept.contains(Remedy.OPTION_NAMES.getOrDefault(key, key));
+  }
+
+  private Remedy inFile(String key) {
+    boolean isOfCommand = isSwept(key) && run.provenance().commandLine().contains(" --sweep ");
+    return Remedy.advice((key.endsWith(".rate") ? "lower " : "raise ") + key
+        + (isOfCommand ? " in --sweep" : " in the experiment file"));
   }
 
   private double setting(String key) {

@@ -18,7 +18,11 @@ public record Remedy(SortedMap<String, String> settings, String advice) {
   public static final Remedy NONE = advice("");
   static final Remedy IDLE_MACHINE = advice("repeat the run on an idle machine");
   static final String REPEATS = "run.repeats";
+  /// The options of `run` for the settings that a remedy may have.
+  static final Map<String, String> OPTION_NAMES =
+      Map.of("run.seconds", "seconds", "run.rate", "rate", "memory.budgetMiB", "memory");
 
+  /// Those of which the last value wins.
   private static final Map<String, String> OPTIONS = Map.of(REPEATS, "--repeats ", "run.seconds", "--seconds ");
   /// Orders whole numbers by their value.
   private static final Comparator<String> BY_SIZE =
@@ -52,6 +56,17 @@ public record Remedy(SortedMap<String, String> settings, String advice) {
     return settings.entrySet().stream()
         .map(each -> " " + OPTIONS.getOrDefault(each.getKey(), "--set " + each.getKey() + "=") + each.getValue())
         .sorted().collect(Collectors.joining());
+  }
+
+  /// A command with these settings, and without a `--rate` or `--memory` that would contradict them.
+  String addedTo(String command) {
+    String kept = command;
+    for (String key : settings.keySet()) {
+      if (OPTION_NAMES.containsKey(key) && !OPTIONS.containsKey(key)) {
+        kept = kept.replaceFirst(" --" + OPTION_NAMES.get(key) + " ('[^']*'|\\S+)", "");
+      }
+    }
+    return kept + options();
   }
 
   /// In words, such as `add --seconds 40`; empty for [#NONE].

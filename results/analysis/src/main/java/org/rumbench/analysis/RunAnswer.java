@@ -188,6 +188,16 @@ public record RunAnswer(
     if (named.isEmpty() && study.isPresent()) {
       return ofStudy(run, study.get());
     }
+    List<String> keys = run.experiment().sweepKeys();
+    boolean isSwept = named.isEmpty() && kind != Kind.BASELINE && !keys.isEmpty() && !keys.contains(Goal.POINT);
+    Optional<SweepAxis> axis = SweepAxis.of(run).filter(_ -> isSwept);
+    if (axis.isPresent() && !rivals.isOfOneDesign()) {
+      AnswerTable table = AnswerTable.of(run, columns(run), rivals);
+      List<Metric> curves = table.metrics();
+      return new RunAnswer(new SweepSentence(run, axis.get()).of(curves), "", table,
+          Stream.concat(warnings(run, curves, table), new RunWarnings(run, curves).ofShortPhases()).toList(),
+          curves, kind, null, null);
+    }
     boolean isOverview = named.isEmpty() && kind == Kind.DESIGNS && summaries.stream()
         .filter(each -> !AgedStore.isAgeing(each.shown())).map(CellSummary::sweep).distinct().count() < 2;
     List<Metric> metrics = isOverview ? Headlines.of(run)
@@ -208,9 +218,13 @@ public record RunAnswer(
         .filter(Set.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN)::contains)
         .flatMap(metric -> sentences.atFirstPoint(metric).stream()).collect(Collectors.joining(" ", means, ""));
     Stream<Warning> shortPhases = new RunWarnings(run, metrics).ofShortPhases();
-    return new RunAnswer(sentence.strip(), "", table,
+    // Names have no order, so the best designs at each come before what a step changes.
+    String leaders = isSwept && kind == Kind.SWEEP && !rivals.isOfOneDesign()
+        ? new AnswerSentence(run, Kind.DESIGNS).of(stated) + " "
+        : "";
+    return new RunAnswer((leaders + sentence).strip(), "", table,
         Stream.concat(warnings(run, isOverview ? stated : metrics, table), shortPhases).toList(),
-        metrics, kind, null, null);
+        isSwept ? table.metrics() : metrics, kind, null, null);
   }
 
   private static Stream<Warning> warnings(RunRecord run, List<Metric> metrics, AnswerTable table) {

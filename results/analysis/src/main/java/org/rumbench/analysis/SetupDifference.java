@@ -94,8 +94,8 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     keys.removeIf(key -> isOfSource(base, candidate, key) || isOfSource(candidate, base, key));
     keys.removeIf(key -> key.equals("rate.base") || isChosenRate(base, key) || isChosenRate(candidate, key));
     for (String key : keys) {
-      String first = base.provenance().configuration().get(key);
-      String second = candidate.provenance().configuration().get(key);
+      String first = atCommonPoints(base, key, common);
+      String second = atCommonPoints(candidate, key, common);
       if (first == null || second == null || !canBeEqual(first, second, key.startsWith(WORKLOAD) ? "(?s).*" : "[^;]*")) {
         all.add(new SetupDifference(key, first, second, !key.equals(MEMORY_BUDGET)
             && isFromBuild(base, candidate, key) && isFromBuild(candidate, base, key) && !setsDataSize(base, key)));
@@ -112,6 +112,15 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     addWork(all, common);
     addMethods(all, common, varied);
     return List.copyOf(all);
+  }
+
+  /// A value that follows from a sweep counts only at the points that both runs have.
+  private static @Nullable String atCommonPoints(RunRecord run, String key, List<PointPair> common) {
+    String text = run.provenance().configuration().get(key);
+    return text == null || common.isEmpty() || !text.contains(Provenance.BETWEEN_VALUES)
+        ? text
+        : common.stream().map(pair -> run.provenance().configurationAt(pair.base().sweep()).get(key)).distinct()
+            .collect(Collectors.joining(Provenance.BETWEEN_VALUES));
   }
 
   /// Whether the key is the offered rate of a phase for which the experiment lets the run choose one. [OfferedRates]

@@ -3,7 +3,6 @@ package org.rumbench.analysis;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.rumbench.result.Aggregation;
@@ -82,7 +81,8 @@ public record StudyView(String name, String title, String finding, boolean isLea
     }
   }
 
-  /// A line chart. `xTicks` label the horizontal axis and include both its ends.
+  /// A line chart. `xTicks` label the horizontal axis and include both its ends; without any, it has round ones
+  /// from 0.
   public record Curves(
       String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines,
       boolean isLogX) implements Block {
@@ -90,21 +90,14 @@ public record StudyView(String name, String title, String finding, boolean isLea
     public Curves(String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines) {
       this(title, xTitle, xTicks, yUnit, isLogY, lines, false);
     }
-
-    /// About six ticks from 0 to at least `seconds`.
-    public static SortedMap<Double, String> secondTicks(long seconds) {
-      long step = Math.max(1, Math.ceilDiv(seconds, 6));
-      SortedMap<Double, String> ticks = new TreeMap<>();
-      for (long second = 0; second < seconds + step; second += step) {
-        ticks.put((double) second, Long.toString(second));
-      }
-      return ticks;
-    }
   }
 
   /// One line, y by x. It has the colour of its design, unless the chart has several lines of a single design.
   /// Forecasts are dotted, and follow the measured lines.
   public record Line(String name, String design, SortedMap<Double, Estimate> points, boolean isForecast) {
+    /// The design of a line that marks a bound.
+    public static final String TARGET = "target";
+
     /// A measured line.
     public Line(String name, String design, SortedMap<Double, Estimate> points) {
       this(name, design, points, false);

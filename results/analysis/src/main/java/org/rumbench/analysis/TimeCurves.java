@@ -59,9 +59,7 @@ public final class TimeCurves {
 
   /// The chart, with an axis from 0.
   public StudyView.Curves chart(String title, String xTitle, String unit, boolean isLog) {
-    double endSeconds = lines.stream().mapToDouble(line -> line.points().lastKey()).reduce(1, Math::max);
-    long wholeSeconds = (long) Math.ceil(endSeconds - TOLERANCE_SECONDS);
-    return chart(title, xTitle, StudyView.Curves.secondTicks(wholeSeconds), unit, isLog);
+    return chart(title, xTitle, new TreeMap<>(), unit, isLog);
   }
 
   /// The chart, with these ticks.

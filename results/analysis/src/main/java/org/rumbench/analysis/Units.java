@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,8 +24,19 @@ public final class Units {
       "tib ti t", 1L << 40));
   private static final List<Map<String, Long>> DIMENSIONS =
       List.of(NANOS, BYTES, Map.of("op/s", 1L, "ops/s", 1L, "/s", 1L), Map.of("×", 1L, "x", 1L));
+  private static final Map<String, String> BY_SUFFIX = Map.ofEntries(Map.entry("seconds", "s"),
+      Map.entry("millis", "ms"), Map.entry("micros", "us"), Map.entry("nanos", "ns"), Map.entry("minutes", "min"),
+      Map.entry("kib", "KiB"), Map.entry("mib", "MiB"), Map.entry("bytes", "B"), Map.entry("bytespersecond", "B"),
+      Map.entry("fieldlength", "B"), Map.entry("maxexecutiontime", "s"), Map.entry(".rate", "op/s"));
 
   private Units() {}
+
+  /// The unit that ends the name of a setting, if one does.
+  public static Optional<String> ofSetting(String key) {
+    String name = key.toLowerCase(Locale.ROOT);
+    return BY_SUFFIX.entrySet().stream().filter(each -> name.endsWith(each.getKey())).map(Map.Entry::getValue)
+        .findFirst();
+  }
 
   private static Map<String, Long> bySpelling(Map<String, Long> factors) {
     Map<String, Long> all = new HashMap<>();

@@ -48,7 +48,9 @@ class PointLabelsTest {
   @Test
   void aFindingHasNoKey() throws IOException {
     RunRecord run = run("workload.valueBytes", List.of("100", "4000"), Map.of("workload.valueBytes", "values of {} B"));
-    assertThat(RunAnswer.of(run, List.of()).sentence()).contains("With values of 4,000 B")
+    assertThat(RunAnswer.of(run, List.of()).sentence()).contains("bitcask is best at every point")
         .doesNotContain("valueBytes", "=");
+    assertThat(new AnswerSentence(run, RunAnswer.Kind.SWEEP).of(List.of(Metric.ENGINE_WRITE)))
+        .contains("With values of 4,000 B").doesNotContain("valueBytes", "=");
   }
 }

@@ -59,7 +59,7 @@ final class CopyChecks {
   private Optional<Integer> configuredReplicas() {
     String point = cell.sweep().get(Goal.POINT);
     String settings = point == null ? "" : provenance.configuration().getOrDefault("point." + point, "");
-    String text = cell.sweep().getOrDefault(REPLICAS, provenance.configuration().get(REPLICAS));
+    String text = provenance.configurationAt(cell.sweep()).get(REPLICAS);
     return text == null || settings.contains(REPLICAS) ? Optional.empty() : Optional.of(Integer.valueOf(text));
   }
 

@@ -2,6 +2,8 @@ package org.rumbench.result;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,8 @@ public record Provenance(
     @Nullable List<String> explicitKeys,
     @Nullable List<PointValues> points,
     String digest) {
+  /// Separates the values of a key of the configuration that differs by point.
+  public static final String BETWEEN_VALUES = " | ";
 
   /// Copies the collections.
   public Provenance {
@@ -74,6 +78,15 @@ public record Provenance(
       String startTime, String commandLine, CacheState cache, List<String> cellOrder, String digest) {
     this(commit, isDirty, seed, host, cpu, cores, memoryBytes, kernel, filesystem, javaVersion, jvmFlags, configuration,
         startTime, commandLine, cache, cellOrder, null, digest);
+  }
+
+  /// The configuration with the values of one sweep point.
+  public Map<String, String> configurationAt(Map<String, String> sweep) {
+    Map<String, String> settings = new TreeMap<>(configuration);
+    Objects.requireNonNullElse(points, List.<PointValues>of()).stream().filter(point -> point.sweep().equals(sweep))
+        .forEach(point -> settings.putAll(point.settings()));
+    settings.putAll(sweep);
+    return settings;
   }
 
   /// Returns this provenance with the given order of cells.

@@ -1,7 +1,6 @@
 package org.rumbench.microbench;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -22,7 +21,7 @@ import org.rumbench.engine.WriteStatus;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.runtime.RandomStream;
 
-/// Gets, puts and scans of whole engines with their default options, on real files, with uniform keys of 16 B. All
+/// Gets, puts and scans of whole engines with their [DesignOptions], on real files, with uniform keys of 16 B. All
 /// threads share one store. Background work runs alongside; what it allocates is counted too, spread over the
 /// operations.
 @BenchmarkMode(Mode.AverageTime)
@@ -75,7 +74,7 @@ public class EngineBenchmark {
   /// Loads the records and does all background work.
   @Setup(Level.Trial)
   public void open() throws IOException {
-    engine = new OpenedEngine(design, Map.of(), valueBytes);
+    engine = new OpenedEngine(design, DesignOptions.of(design), valueBytes);
     engine.load(records);
     if (!Engines.named(design).isTestEngine()) {
       checkLoaded();

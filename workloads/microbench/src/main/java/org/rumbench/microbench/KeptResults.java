@@ -157,11 +157,18 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
   private static SortedMap<String, String> conditions(BenchmarkParams of) {
     SortedMap<String, String> conditions = new TreeMap<>(Map.of(
         MicroAnswer.JVM_FLAGS, of.getJvmArgs().stream().distinct()
-            .filter(flag -> !flag.startsWith("-Drumbench.home=")).map(Redaction::jvmOption)
+            .filter(flag -> !flag.startsWith("-Drumbench.home=") && !flag.startsWith(DesignOptions.FLAG))
+            .map(Redaction::jvmOption)
             .collect(Collectors.joining(" ")),
         "forks", Integer.toString(of.getForks()), "threads", Integer.toString(of.getThreads()),
         "warm-up", of.getWarmup().getCount() + " × " + of.getWarmup().getTime(),
         "iterations", of.getMeasurement().getCount() + " × " + of.getMeasurement().getTime()));
+    String own = DesignOptions.FLAG + of.getParam(MicroArguments.DESIGN) + ".";
+    String options = of.getJvmArgs().stream().filter(flag -> flag.startsWith(own)).distinct()
+        .map(flag -> flag.substring(DesignOptions.FLAG.length())).collect(Collectors.joining(" "));
+    if (!options.isEmpty()) {
+      conditions.put(MicroAnswer.OPTIONS, options);
+    }
     if (of.getMode() != Mode.AverageTime) {
       conditions.put("mode", of.getMode().shortLabel());
     }

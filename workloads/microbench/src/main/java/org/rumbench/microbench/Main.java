@@ -36,7 +36,8 @@ public final class Main {
       micro [REGEX] [options] [JMH options]
         --engines NAMES     designs, separated by commas
         --records N         records in the store
-        --value-bytes SIZE  size of a value; without a REGEX, these three select get, absent get, put and scan
+        --set KEY=VALUE     an engine option, such as engine.leveled.bloomBitsPerKey=0; may be repeated
+        --value-bytes SIZE  size of a value; without a REGEX, these four select get, absent get, put and scan
         --plugins PATH      also load designs from these jars or directories
         --quick             one fork, few short iterations, small stores
         --profile           a flame graph of each benchmark
@@ -64,13 +65,16 @@ public final class Main {
       if (listed(parsed, given)) {
         return 0;
       }
-      new Selection(options(given, parsed.isQuick(), null)).check(parsed.parameterNames(given));
+      Selection selection = new Selection(options(given, parsed.isQuick(), null));
+      selection.check(parsed.parameterNames(given));
+      List<String> optionFlags = selection.flagsOf(parsed.set());
       Plugins.notices().forEach(notice -> System.err.println("rumbench: " + notice));
       ProcessMeter.notices().stream().filter(notice -> notice.contains("is not checked"))
           .forEach(notice -> System.err.println("rumbench: " + notice));
       KeptResults kept = KeptResults.at(parsed.out(), redacted(arguments));
       try {
-        return measure(options(given, parsed.isQuick(), parsed.isProfiled() ? kept.directory() : null), kept);
+        Options options = options(given, parsed.isQuick(), parsed.isProfiled() ? kept.directory() : null);
+        return measure(withFlags(options, optionFlags), kept);
       } finally {
         kept.dropEmpty();
       }
@@ -179,6 +183,12 @@ public final class Main {
       }
     }
     return options.build();
+  }
+
+  private static Options withFlags(Options options, List<String> flags) {
+    List<String> appended = new ArrayList<>(options.getJvmArgsAppend().orElse(List.of()));
+    appended.addAll(flags);
+    return new OptionsBuilder().parent(options).jvmArgsAppend(appended.toArray(String[]::new)).build();
   }
 
   private static int refuse(String why) {

@@ -15,9 +15,11 @@ import org.rumbench.harness.UserException;
 /// @param forJmh     JMH's arguments, with `--engines`, `--records` and `--value-bytes` as its parameters
 /// @param out        the directory of the results; empty for a new one
 /// @param plugins    the paths of `--plugins`
+/// @param set        the arguments of `--set`
 /// @param isQuick    whether `--quick` was given
 /// @param isProfiled whether `--profile` was given
-record MicroArguments(List<String> forJmh, String out, List<String> plugins, boolean isQuick, boolean isProfiled) {
+record MicroArguments(
+    List<String> forJmh, String out, List<String> plugins, List<String> set, boolean isQuick, boolean isProfiled) {
   static final String DESIGN = MicroGroup.DESIGN;
   static final String RECORDS = "records";
   static final String VALUE_BYTES = "valueBytes";
@@ -27,6 +29,7 @@ record MicroArguments(List<String> forJmh, String out, List<String> plugins, boo
     List<String> forJmh = new ArrayList<>();
     List<String> parameters = new ArrayList<>();
     List<String> plugins = new ArrayList<>();
+    List<String> set = new ArrayList<>();
     String out = "";
     boolean isQuick = false;
     boolean isProfiled = false;
@@ -39,17 +42,18 @@ record MicroArguments(List<String> forJmh, String out, List<String> plugins, boo
         case "--help" -> forJmh.add("-h");
         case "--out" -> out = value(parts, rest);
         case "--plugins" -> plugins.add(value(parts, rest));
+        case "--set" -> set.add(value(parts, rest));
         case "--engines", "--engine" -> parameters.add(DESIGN + "=" + value(parts, rest).replace(" ", ""));
         case "--records" -> parameters.add(RECORDS + "=" + value(parts, rest));
         case "--value-bytes" -> parameters.add(VALUE_BYTES + "=" + inBytes(value(parts, rest)));
         default -> forJmh.add(argument);
       }
     }
-    if (!parameters.isEmpty() && options(forJmh).getIncludes().isEmpty()) {
+    if (!(parameters.isEmpty() && set.isEmpty()) && options(forJmh).getIncludes().isEmpty()) {
       forJmh.addFirst("EngineBenchmark");
     }
     parameters.forEach(parameter -> forJmh.addAll(List.of("-p", parameter)));
-    return new MicroArguments(forJmh, out, plugins, isQuick, isProfiled);
+    return new MicroArguments(forJmh, out, plugins, set, isQuick, isProfiled);
   }
 
   private static String value(String[] parts, Iterator<String> rest) {

@@ -65,12 +65,21 @@ record Selection(Options options) {
     }
     for (String design : values(DESIGN)) {
       obstacle(Engines.named(design)).ifPresent(why -> {
-        throw new UserException(design + " needs options, which only ./rumbench run takes: " + why);
+        throw new UserException(design + " needs options to start, which only ./rumbench run takes: " + why);
       });
     }
     checkRange(RECORDS, 1, Integer.MAX_VALUE);
     checkRange(VALUE_BYTES, Long.BYTES, WriteBatch.MAX_VALUE_LENGTH);
     UserException.require(!passes().isEmpty(), String.join(" ", notApplicable()) + " Select another design.");
+  }
+
+  /// The JVM flags for the arguments of `--set`; refuses them where a selected benchmark would ignore them.
+  List<String> flagsOf(List<String> set) {
+    boolean isOfEngines = new Expected(options).benchmarks().stream()
+        .allMatch(benchmark -> benchmark.getUserClassQName().equals(EngineBenchmark.class.getName()));
+    UserException.require(set.isEmpty() || (isOfEngines && options.getForkCount().orElse(1) > 0),
+        "--set applies only to the forks of EngineBenchmark; select no other benchmark, and leave out -f 0");
+    return DesignOptions.flags(set, values(DESIGN));
   }
 
   private void checkRange(String name, int min, int max) {

@@ -1,6 +1,7 @@
 package org.rumbench.microbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.TimeValue;
+import org.rumbench.analysis.MicroComparison;
 import org.rumbench.harness.command.RumbenchCommand;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.result.RunStore;
@@ -73,6 +75,12 @@ class MainTest {
       --value-bytes large                  | 'large' is not a size
       --engines                            | --engines needs a value
       EngineBenchmark.scan --engine bitcask | bitcask has no ordered scans
+      --set bloomBits=0                    | unknown key engine.*.bloomBits
+      --set durability=synced              | unknown key
+      --set cluster.nodes=1                | micro takes only engine options
+      --engines bitcask --set levelMultiplier=4 | no selected design has this option
+      --engines leveled --set levelMultiplier=1 | levelMultiplier
+      Ledger --set levelMultiplier=4       | only to the forks of EngineBenchmark
       BareRead -t 2                        | runs on one thread
       --plugins missing.jar                | missing.jar does not exist
       NoSuchBenchmark                      | no benchmark matches NoSuchBenchmark
@@ -88,6 +96,31 @@ class MainTest {
   void aListingListsAndRunsNothing(String option, String shown, @TempDir Path directory) {
     assertThat(micro(0, directory.resolve("out"), option)).contains(shown).doesNotContain("# Run progress");
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  @Tag("deep")
+  void anEngineOptionReachesTheForkAndItsResultCanBeCompared(@TempDir Path directory) throws IOException {
+    String line = "EngineBenchmark.absent --engines leveled --records 100 -f 1 -wi 0 -i 1 -r 20ms";
+    micro(0, directory.resolve("base"), line);
+    String text = micro(0, directory.resolve("set"), line + " --set bloomBitsPerKey=0");
+
+    assertThat(text).contains("-Drumbench.engine.leveled.bloomBitsPerKey=0", "options leveled.bloomBitsPerKey=0");
+    assertThat(MicroComparison.of(MicroRun.load(directory.resolve("base")), MicroRun.load(directory.resolve("set")))
+        .isOfOneExperiment()).isTrue();
+  }
+
+  @Test
+  void aForkOpensItsDesignWithTheOptionsOfItsFlags() {
+    String property = "rumbench.engine.leveled.levelMultiplier";
+    assertThat(DesignOptions.flags(List.of("levelMultiplier=1000"), List.of("leveled", "bitcask")))
+        .containsExactly("-D" + property + "=1000");
+    System.setProperty(property, "1");
+    try {
+      assertThatThrownBy(new EngineBenchmark()::open).hasMessageContaining("levelMultiplier");
+    } finally {
+      System.clearProperty(property);
+    }
   }
 
   @Test

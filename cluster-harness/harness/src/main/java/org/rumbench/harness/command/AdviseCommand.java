@@ -28,6 +28,7 @@ import org.rumbench.harness.advise.TraceFit;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.WorkloadOptions;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;

@@ -2,11 +2,14 @@ package org.rumbench.harness.command;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// Groups the commands by task, and gives each an example.
@@ -33,6 +36,12 @@ final class CommandHelp {
   private static final List<String> RARE =
       List.of("drive", "merge", "flame", "leftovers", "ring", "staleness", "sim", "dump");
   private static final int INDENT = 15;
+  /// The options of `run` under their headings. Any other follows under the last.
+  private static final List<Map.Entry<String, String>> RUN_OPTIONS = List.of(
+      Map.entry("Workload", "workload value-bytes key-bytes reads zipf compression data threads rate"),
+      Map.entry("Designs and nodes", "engines memory device nodes replicas read-quorum write-quorum plugins"),
+      Map.entry("Vary", "sweep what-if set"),
+      Map.entry("Run and output", "plan seconds repeats resume out details require-goals profile"));
 
   private CommandHelp() {}
 
@@ -44,11 +53,25 @@ final class CommandHelp {
     usageOf(root, "help").header(new String[0]).description("Explain a command, with an example.");
     root.getCommandSpec().usageMessage().width(120).commandListHeading("")
         .sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> commands(root));
+    usageOf(root, "run").abbreviateSynopsis(true).sectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandHelp::runOptions);
     GROUPS.stream().flatMap(group -> group.examples.stream()).forEach(example -> {
       UsageMessageSpec usage = usageOf(root, example);
       usage.width(120).footer(Stream.concat(Stream.of(usage.footer()), Stream.of("", "Example: ./rumbench " + example.replace("%", "%%")))
           .toArray(String[]::new));
     });
+  }
+
+  private static String runOptions(CommandLine.Help help) {
+    List<OptionSpec> rest = new ArrayList<>(help.commandSpec().options());
+    StringBuilder text = new StringBuilder();
+    for (Map.Entry<String, String> group : RUN_OPTIONS) {
+      List<OptionSpec> options = Stream.of(group.getValue().split(" ", -1))
+          .map(name -> help.commandSpec().findOption("--" + name)).toList();
+      rest.removeAll(options);
+      text.append(String.format("%n%s:%n", group.getKey())).append(help.optionListExcludingGroups(options));
+    }
+    return text + help.optionListExcludingGroups(rest);
   }
 
   private static UsageMessageSpec usageOf(CommandLine root, String example) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Redaction;
+import org.rumbench.harness.plan.WorkloadOptions;
 import org.rumbench.harness.run.ExperimentRun;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +33,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
   private List<String> repeats = new ArrayList<>();
 
   @Option(names = "--seconds", paramLabel = "S",
-      description = "Length of the latency phase. Overrides the setting run.seconds.")
+      description = "Length of the latency phase, such as 30 or 10m. Overrides the setting run.seconds.")
   private List<String> seconds = new ArrayList<>();
 
   @Option(names = "--out", paramLabel = "DIR", description = "Run directory to create; default: under results/runs.")
@@ -59,9 +60,22 @@ abstract class MeasuringCommand implements Callable<Integer> {
     try {
       return planOrMeasure();
     } catch (UserException e) {
-      boolean lacksPhase = String.valueOf(e.getMessage()).startsWith("--set run.seconds: unknown key");
-      UserException.require(seconds.isEmpty() || !lacksPhase,
-          "--seconds: this experiment has no latency phase 'run'; use --set PHASE.seconds for a phase of its --plan");
+      String message = String.valueOf(e.getMessage());
+      for (String field : List.of("seconds", "rate")) {
+        boolean isSet = set.stream().anyMatch(each -> each.startsWith("run." + field));
+        UserException.require(isSet || !message.matches("--[^:]*: unknown key run\\." + field + "\\b.*"),
+            "--" + field + ": this experiment has no latency phase 'run'; use --set PHASE." + field
+                + " for a phase of its --plan");
+        String origin = "--set run." + field + ":";
+        UserException.require(isSet || !message.startsWith(origin), message.replace(origin, "--" + field + ":"));
+      }
+      for (String each : set) {
+        String[] parts = each.split("=", 2);
+        if (parts.length == 2 && message.contains(parts[1]) && parts[1].matches("[\\w.%]+(,[\\w.%]+)+")
+            && !parts[0].matches("engines|points")) {
+          SetupOptions.refuseList("--set " + parts[0], parts[0], parts[1]);
+        }
+      }
       throw e;
     }
   }
@@ -77,6 +91,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
     }
     WorkloadOptions.checkAgreement(implied(), given);
     given.putAll(implied());
+    seconds.forEach(each -> SetupOptions.refuseList("--seconds", "seconds", each));
     // The last value wins, so that a warning's remedy can be appended to any command.
     repeats.forEach(each -> given.put("run.repeats", each));
     seconds.forEach(each -> given.put("run.seconds", each));

@@ -13,6 +13,7 @@ import picocli.CommandLine.Unmatched;
     footer = {"", "REGEX chooses benchmarks, -l lists them, and -lp their parameters.",
         "--engines NAMES, --records N, --value-bytes SIZE: parameters; without a REGEX they select get, absent get, "
             + "put and scan.",
+        "--set engine.DESIGN.OPTION=VALUE: an engine option for those four; may be repeated.",
         "--quick: one fork, few short iterations, small stores. --profile: a flame graph of each benchmark.",
         "--plugins PATH: also load these jars or directories. --out DIR: where the results go.",
         "`./rumbench micro -h` shows JMH's own options."})

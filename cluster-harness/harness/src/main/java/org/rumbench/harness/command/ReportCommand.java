@@ -115,7 +115,7 @@ final class ReportCommand implements Callable<Integer> {
     MicroRun run = ResultsCommand.micro(name);
     if (figures != null) {
       UserException.require(output == null, "--figures takes one run, and no --output");
-      return export(MicroPage.figuresWithData(run, column), figures);
+      return export(new ReportPage.Export(MicroPage.figuresWithData(run, column), List.of()), figures);
     }
     Path target = output != null ? output : ResultsCommand.directory(name).resolve(RunStore.REPORT_FILE);
     Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
@@ -135,11 +135,13 @@ final class ReportCommand implements Callable<Integer> {
     }
   }
 
-  private static int export(Map<String, String> drawings, Path directory) throws IOException {
+  private static int export(ReportPage.Export export, Path directory) throws IOException {
+    Map<String, String> drawings = export.files();
     Files.createDirectories(directory);
     for (Map.Entry<String, String> drawing : drawings.entrySet()) {
       Files.writeString(directory.resolve(drawing.getKey()), drawing.getValue());
     }
+    export.answer().forEach(name -> System.out.println("answer  " + directory.resolve(name)));
     System.out.println("figures " + directory + ": "
         + drawings.keySet().stream().filter(name -> name.endsWith(".svg")).count()
         + " SVG files, with their values as CSV and their captions as text");

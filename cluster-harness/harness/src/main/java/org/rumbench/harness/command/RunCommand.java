@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.AdHocExperiment;
-import org.rumbench.harness.plan.DataSize;
 import org.rumbench.harness.plan.Variants;
 import org.rumbench.harness.run.ExperimentRun;
 import picocli.CommandLine.Command;
@@ -19,7 +18,8 @@ import picocli.CommandLine.Parameters;
 /// `run`: an experiment, from its file to a run directory with a report.
 @Command(name = "run", description = "Run an experiment; writes a run directory with its report.html.",
     footer = {"",
-      "Example: ./rumbench run --workload b --engines leveled,wisckey --data 20MB --nodes 5 --read-quorum 1"},
+      "Example: ./rumbench run --workload b --engines leveled,wisckey --data 20MB --nodes 5 --read-quorum 1",
+      "Example: ./rumbench run tour --data 20MB --sweep value-bytes=100,1000,10000"},
     mixinStandardHelpOptions = true, sortOptions = false)
 final class RunCommand extends MeasuringCommand {
   @Parameters(index = "0", arity = "0..1", paramLabel = "EXPERIMENT",
@@ -33,20 +33,6 @@ final class RunCommand extends MeasuringCommand {
   @Option(names = "--resume", paramLabel = "RUN",
       description = "Finish an interrupted or killed run, given by directory or name. With --repeats, add repeats.")
   private @Nullable String resumed;
-
-  @Option(names = "--value-bytes", paramLabel = "SIZE", converter = QuantityOptions.Bytes.class,
-      description = WorkloadOptions.VALUE_BYTES)
-  private @Nullable Integer valueBytes;
-
-  @Option(names = "--reads", paramLabel = "SHARE", description = WorkloadOptions.READS + " The rest are updates.")
-  private @Nullable String reads;
-
-  @Option(names = "--compression", paramLabel = "RATIO",
-      description = WorkloadOptions.COMPRESSION + " Designs keep their own codecs.")
-  private @Nullable Double compression;
-
-  @Option(names = "--data", paramLabel = "SIZE", description = "Live keys and values per node, such as 2GB.")
-  private @Nullable String data;
 
   @Option(names = "--what-if",
       description = "Also measure the variants of each design, and say which dominate its default or reverse a "
@@ -62,30 +48,12 @@ final class RunCommand extends MeasuringCommand {
     String named = experiment == null ? "run" : "run " + typed(experiment);
     return (resumed == null ? named : "run --resume " + typed(resumed))
         + setup.typed()
-        + (valueBytes == null ? "" : " --value-bytes " + valueBytes)
-        + (reads == null ? "" : " --reads " + typed(reads))
-        + (compression == null ? "" : " --compression " + compression)
-        + (data == null ? "" : " --data " + typed(data))
         + (measuresVariants ? " --what-if" : "");
   }
 
   @Override
   Map<String, String> implied() {
     Map<String, String> settings = new TreeMap<>(setup.settings());
-    if (valueBytes != null) {
-      settings.putAll(WorkloadOptions.ofValueBytes(valueBytes));
-    }
-    if (reads != null) {
-      settings.putAll(WorkloadOptions.ofReads(reads));
-    }
-    if (compression != null) {
-      settings.putAll(WorkloadOptions.ofCompression(compression));
-    }
-    if (data != null) {
-      UserException.require(!data.matches("[1-9][0-9]{0,3}"),
-          "--data " + data + " would be bytes; add a unit, such as " + data + "MB");
-      settings.put(DataSize.BYTES.name(), data);
-    }
     if (measuresVariants) {
       settings.put(Variants.SETTING.name(), "true");
     }

@@ -1,18 +1,22 @@
 package org.rumbench.harness.command;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.harness.plan.Concurrency;
-import org.rumbench.harness.plan.DeviceSettings;
-import org.rumbench.workload.system.TraceFiles;
-import org.rumbench.workload.system.WorkloadFiles;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.CommandSweep;
+import org.rumbench.harness.plan.RunOption;
+import org.rumbench.harness.plan.WorkloadOptions;
 import picocli.CommandLine.Option;
 
-/// The options of `run` that each spell one setting.
+/// The options of `run` that spell settings.
 final class SetupOptions {
   @Option(names = "--workload", paramLabel = "SPEC",
       description = "A YCSB workload from a to f, a YCSB workload file, or an imported trace.")
@@ -46,42 +50,92 @@ final class SetupOptions {
   private @Nullable String keyBytes;
 
   @Option(names = "--device", paramLabel = "NAME",
-      description = "Disk of each node: cloud or single-queue, emulated on the real clock; in a simulation also nvme, "
-          + "sata or hdd.")
+      description = "Disk of each node: gp3 (or cloud) or single-queue, emulated on the real clock; in a simulation "
+          + "also nvme, sata or hdd.")
   private @Nullable String device;
 
-  private record Given(String option, String key, @Nullable String text) {}
+  @Option(names = "--value-bytes", paramLabel = "SIZE", description = WorkloadOptions.VALUE_BYTES)
+  private @Nullable String valueBytes;
 
-  private List<Given> all() {
-    String spec = workload == null ? null : WorkloadOptions.spec(workload);
-    boolean isTrace = spec != null && !WorkloadFiles.isBuiltIn(spec) && TraceFiles.isTrace(Path.of(spec));
-    return List.of(
-        new Given("--workload", isTrace ? "workload.trace" : "workload.spec", spec),
-        new Given("--engines", "engines", engines),
-        new Given("--nodes", "cluster.nodes", nodes),
-        new Given("--replicas", "cluster.replicas", replicas),
-        new Given("--read-quorum", "cluster.readQuorum", readQuorum),
-        new Given("--write-quorum", "cluster.writeQuorum", writeQuorum),
-        new Given("--threads", Concurrency.THREADS.name(), threads),
-        new Given("--zipf", "workload.zipf", zipf),
-        new Given("--key-bytes", "workload.keyBytes", keyBytes),
-        new Given("--device", DeviceSettings.KEY, device));
+  @Option(names = "--reads", paramLabel = "SHARE", description = WorkloadOptions.READS + " The rest are updates.")
+  private @Nullable String reads;
+
+  @Option(names = "--compression", paramLabel = "RATIO",
+      description = WorkloadOptions.COMPRESSION + " Designs keep their own codecs.")
+  private @Nullable String compression;
+
+  @Option(names = "--data", paramLabel = "SIZE", description = "Live keys and values per node, such as 2GB.")
+  private @Nullable String data;
+
+  @Option(names = "--memory", paramLabel = "SIZE",
+      description = "Memory of a node's engine, cache included, such as 64MiB.")
+  private @Nullable String memory;
+
+  @Option(names = "--rate", paramLabel = "N", description = "Requests per second offered in the latency phase.")
+  private @Nullable String rate;
+
+  @Option(names = "--sweep", paramLabel = "NAME=A,B,C",
+      description = "Measure at each value of an option, such as value-bytes, or of a setting. Several sweeps cross.")
+  private List<String> sweeps = new ArrayList<>();
+
+  private Map<RunOption, String> given() {
+    Map<RunOption, String> given = new EnumMap<>(RunOption.class);
+    for (RunOption option : RunOption.values()) {
+      given.compute(option, (_, _) -> switch (option) {
+        case WORKLOAD -> workload == null ? null : WorkloadOptions.spec(workload);
+        case ENGINES -> engines;
+        case NODES -> nodes;
+        case REPLICAS -> replicas;
+        case READ_QUORUM -> readQuorum;
+        case WRITE_QUORUM -> writeQuorum;
+        case THREADS -> threads;
+        case ZIPF -> zipf;
+        case KEY_BYTES -> keyBytes;
+        case DEVICE -> device;
+        case VALUE_BYTES -> valueBytes;
+        case READS -> reads;
+        case COMPRESSION -> compression;
+        case DATA -> data;
+        case MEMORY -> memory;
+        case RATE -> rate;
+        case SECONDS, REPEATS -> null; // A rerun has them too.
+      });
+    }
+    return given;
   }
 
   Map<String, String> settings() {
     Map<String, String> settings = new TreeMap<>();
-    for (Given each : all()) {
-      if (each.text != null) {
-        settings.put(each.key, each.text);
+    given().forEach((option, text) -> {
+      if (option != RunOption.ENGINES && !(option == RunOption.WORKLOAD && Files.exists(Path.of(text)))) {
+        refuseList("--" + option.word(), option.word(), text);
       }
+      settings.putAll(option.settings(text));
+    });
+    for (String sweep : sweeps) {
+      String[] parts = sweep.split("=", 2);
+      UserException.require(parts.length == 2 && !parts[0].isBlank(),
+          "--sweep " + sweep + ": write it as NAME=A,B,C, such as value-bytes=100,1000,10000");
+      UserException.require(settings.put(CommandSweep.keyOf(parts[0].strip()), parts[1].strip()) == null,
+          "--sweep " + parts[0] + " is given twice; list all its values in one");
     }
     return settings;
   }
 
+  /// Refuses several values where one belongs.
+  static void refuseList(String option, String name, String text) {
+    UserException.require(!text.matches("[0-9]{1,3}(,0[0-9]{2})(,[0-9]{3})*[a-zA-Z]*"),
+        option + " " + text + ": write the number without commas");
+    UserException.require(!text.contains(","), option + " takes one value; to measure each, write --sweep "
+        + MeasuringCommand.typed(name + "=" + text));
+  }
+
   /// The options for a shell, each after a space.
   String typed() {
-    return all().stream()
-        .map(each -> each.text == null ? "" : " " + each.option + " " + MeasuringCommand.typed(each.text))
+    return Stream.concat(
+            given().entrySet().stream()
+                .map(each -> " --" + each.getKey().word() + " " + MeasuringCommand.typed(each.getValue())),
+            sweeps.stream().map(each -> " --sweep " + MeasuringCommand.typed(each)))
         .collect(Collectors.joining());
   }
 }

@@ -50,9 +50,11 @@ public final class AdHocExperiment {
       return plan;
     }
     WorkloadSpec spec = ExperimentPlan.workload(plan.base());
-    String name = WorkloadWords.isYcsb(plan.base()) ? "ycsb-" + spec.name() : "workload";
+    String name = !plan.experiment().sweep().isEmpty() ? "sweep"
+        : WorkloadWords.isYcsb(plan.base()) ? "ycsb-" + spec.name() : "workload";
     YamlValue root = with(plan.experiment().document(), Map.of("name", name, "question", question(plan, spec)));
-    ExperimentFile titled = ExperimentReader.read(root, "", _ -> {}).withAgainst(plan.experiment().against());
+    ExperimentFile titled = ExperimentReader.read(root, "", _ -> {}).withAgainst(plan.experiment().against())
+        .withSweep(plan.experiment().sweep());
     return plan.with(titled, plan.notices());
   }
 
@@ -66,6 +68,10 @@ public final class AdHocExperiment {
     Configuration settings = plan.base();
     String workload = spec.replay() != null ? "the trace" : WorkloadWords.title(settings);
     String designs = plan.designs().size() > 2 ? "each design" : String.join(" or ", plan.designs());
+    if (!plan.experiment().sweep().isEmpty()) {
+      // The workload and the cluster may differ by point.
+      return "What does %s cost, over %s?".formatted(designs, String.join(" and ", plan.experiment().sweep().keySet()));
+    }
     long nodes = settings.longOf(ClusterSize.NODES);
     String target = nodes == 1 ? "one node" : "%s nodes (N=%s, R=%s, W=%s)".formatted(nodes,
         settings.text(ClusterSize.REPLICAS), settings.text(ClusterSize.READ), settings.text(ClusterSize.WRITE));

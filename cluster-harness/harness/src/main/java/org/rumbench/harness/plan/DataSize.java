@@ -151,14 +151,18 @@ public final class DataSize {
             1 + growth, MethodKeys.OVERWRITES));
       }
     }
-    DoubleSummaryStatistics bytes = points.stream().mapToDouble(point -> point.workload().loadedBytes())
-        .summaryStatistics();
-    boolean isOfValues = experiment.sweep().keySet().stream().anyMatch(key -> key.matches(".*field(length|count)"));
-    if (isOfValues && points.stream().map(point -> point.workload().records()).distinct().count() == 1
-        && bytes.getMax() > MAX_SIZE_RATIO * bytes.getMin()) {
-      notices.add("the sweep of the value size also changes the size of the data; --data keeps that equal");
-    }
+    sweepNotice(points.stream().map(PlannedPoint::workload).toList(), experiment.sweep().keySet())
+        .ifPresent(notices::add);
     return List.copyOf(notices);
+  }
+
+  /// For a sweep of the value size over equal records.
+  static Optional<String> sweepNotice(List<WorkloadSpec> points, Set<String> swept) {
+    DoubleSummaryStatistics bytes = points.stream().mapToDouble(WorkloadSpec::loadedBytes).summaryStatistics();
+    boolean isOfValues = swept.stream().anyMatch(key -> key.matches(".*field(length|count)|value-bytes"));
+    return Optional.of("the sweep of the value size also changes the size of the data; --data keeps that equal")
+        .filter(_ -> isOfValues && points.stream().map(WorkloadSpec::records).distinct().count() == 1
+            && bytes.getMax() > MAX_SIZE_RATIO * bytes.getMin());
   }
 
   /// 0 if the design has no such option.

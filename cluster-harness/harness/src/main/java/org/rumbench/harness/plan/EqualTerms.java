@@ -104,7 +104,7 @@ public final class EqualTerms {
       List<PlannedPoint> own = points.stream()
           .filter(point -> point.designs().contains(design.name()) && !point.configuration().target().isExternal()).toList();
       experiment.sweep().keySet().stream().filter(key -> isIdle(experiment, key, design, own)).forEach(key ->
-          notices.add("the sweep of " + key + " changes nothing for " + design.name() + ": it sets none of its options"));
+          notices.add(idleNotice(key, design.name())));
       if (experiment.sweep().isEmpty() && own.size() > 1
           && own.stream().map(point -> seenBy(design.name(), point)).distinct().count() == 1) {
         notices.add("the points change nothing for " + design.name() + ": they set none of its options");
@@ -120,6 +120,10 @@ public final class EqualTerms {
     notices.addAll(DataSize.notices(experiment, points));
     OwnBaseline.notice(experiment, factories, points).ifPresent(notices::add);
     return List.copyOf(notices);
+  }
+
+  static String idleNotice(String sweptKey, String design) {
+    return "the sweep of " + sweptKey + " changes nothing for " + design + ": it sets none of its options";
   }
 
   /// A point's settings without the options of other designs.

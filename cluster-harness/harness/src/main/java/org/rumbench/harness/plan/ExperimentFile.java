@@ -138,6 +138,11 @@ public record ExperimentFile(
         baselines, goals, figures, answer, notice, lines, document);
   }
 
+  ExperimentFile withSweep(SortedMap<String, List<Assignment>> values) {
+    return new ExperimentFile(path, name, question, description, designs, assignments, phases, values, aliases, points,
+        against, goals, figures, answer, notice, lines, document);
+  }
+
   /// The designs that are skipped if they are not installed.
   List<String> optionalDesigns() {
     return document.get("optional").texts();

@@ -45,15 +45,24 @@ public record ExperimentPlan(
       ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories,
       Function<String, WorkloadFiles.Content> reader) {
     try {
-      ExperimentPlan plan = new Planner(experiment, given, factories, reader, Optional.empty()).plan();
-      ExperimentFile rebased = OwnBaseline.of(plan, factories).orElse(experiment);
-      Optional<String> own = OwnBaseline.onlyDesign(plan, factories).filter(_ -> !given.containsKey("engines"));
-      return rebased.equals(experiment) && own.isEmpty()
-          ? plan
-          : new Planner(rebased, given, factories, reader, own).plan();
+      CommandSweep sweep = new CommandSweep(experiment, given);
+      return sweep.isEmpty()
+          ? single(experiment, given, Map.of(), factories, reader)
+          : sweep.plan((point, swept) -> single(sweep.experiment(), point, swept, factories, reader));
     } catch (UserException e) {
       throw e.onOneLine();
     }
+  }
+
+  private static ExperimentPlan single(
+      ExperimentFile experiment, Map<String, String> given, Map<String, String> swept, List<EngineFactory> factories,
+      Function<String, WorkloadFiles.Content> reader) {
+    ExperimentPlan plan = new Planner(experiment, given, swept, factories, reader, Optional.empty()).plan();
+    ExperimentFile rebased = OwnBaseline.of(plan, factories).orElse(experiment);
+    Optional<String> own = OwnBaseline.onlyDesign(plan, factories).filter(_ -> !given.containsKey("engines"));
+    return rebased.equals(experiment) && own.isEmpty()
+        ? plan
+        : new Planner(rebased, given, swept, factories, reader, own).plan();
   }
 
   /// The experiment's goals, without those that need a point that does not run.

@@ -15,6 +15,7 @@ public final class ExplicitKeys {
     ExperimentFile file = plan.experiment();
     Map<String, String> set = new TreeMap<>(file.settings());
     given.forEach((key, text) -> set.put(Settings.keyOf(key), text));
+    set.keySet().removeIf(key -> key.startsWith(CommandSweep.PREFIX));
     file.sweep().keySet().forEach(key -> set.put(key, ""));
     Set<String> keys = new TreeSet<>(set.keySet());
     keys.addAll(file.expanded(set).keySet());

@@ -44,8 +44,10 @@ final class KeyEffects {
   }
 
   /// The notices, one for each reason. They name keys but no given values, which may be secrets or local paths.
+  /// `sweptOrigins` are those of the values that a [CommandSweep] gives.
   static List<String> check(
-      ExperimentFile experiment, Settings catalogue, Configuration base, List<PlannedPoint> points) {
+      ExperimentFile experiment, Settings catalogue, Configuration base, List<PlannedPoint> points,
+      Set<String> sweptOrigins) {
     List<String> notices = new ArrayList<>();
     Set<Assignment> effective = new HashSet<>();
     Set<String> usedKeys = new HashSet<>();
@@ -72,6 +74,8 @@ final class KeyEffects {
       }
     }
     reasons.keySet().removeAll(effective);
+    points.stream().flatMap(point -> point.assignments().stream()).filter(each -> sweptOrigins.contains(each.origin()))
+        .distinct().forEach(swept -> checkSwept(swept, catalogue, reasons));
     Map<String, Set<String>> keys = new LinkedHashMap<>();
     Set<String> partly = new LinkedHashSet<>();
     reasons.forEach((each, reason) -> {
@@ -87,6 +91,18 @@ final class KeyEffects {
     }
     keys.forEach((reason, names) -> notices.add(notice(names, reason)));
     return List.copyOf(notices);
+  }
+
+  /// Refuses a value of a [CommandSweep] that has no effect, or that takes the effect from another option.
+  private static void checkSwept(Assignment swept, Settings catalogue, Map<Assignment, String> ineffective) {
+    UserException.require(catalogue.key(swept.key()).filter(key -> key.perRunAdvice != null).isEmpty(),
+        swept.origin() + ": " + swept.key() + " cannot vary within a run; leave it out");
+    UserException.require(!ineffective.containsKey(swept),
+        swept.origin() + ": " + swept.key() + " would have no effect: " + ineffective.get(swept));
+    for (Assignment other : ineffective.keySet()) {
+      UserException.require(other.layer() != Layer.COMMAND_LINE || !sets(swept, settingOf(other)),
+          swept.origin() + ": another option sets " + other.key() + "; leave one out");
+    }
   }
 
   static String notice(Collection<String> keys, String reason) {

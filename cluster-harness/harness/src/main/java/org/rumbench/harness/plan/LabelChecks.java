@@ -115,7 +115,7 @@ final class LabelChecks {
     if (value.key().equals(WorkloadSettings.RECORDS)) {
       return Double.parseDouble(value.text()) * (double) workload.loadedBytes() / (double) workload.insertCount();
     }
-    return SettingUnits.of(value.key()).filter(Set.of("B", "KiB", "MiB")::contains)
+    return Units.ofSetting(value.key()).filter(Set.of("B", "KiB", "MiB")::contains)
         .filter(_ -> value.text().matches("(?i)\\d+[kmg]?"))
         .map(unit -> Units.parse(value.text().matches("\\d+") ? value.text() + unit : value.text(), "B"))
         .orElse(Double.NaN);

@@ -2,6 +2,7 @@ package org.rumbench.harness.plan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
@@ -33,7 +34,7 @@ import org.rumbench.workload.system.WorkloadFiles;
 
 /// Expands an experiment into points and cells. It counts them first, so that an oversized one is refused at once.
 final class Planner {
-  private static final int MAX_CELLS = 10_000;
+  static final int MAX_CELLS = 10_000;
   private static final int LARGE_SWEEP_POINTS = 100;
   private static final String SEED = Variants.SEED;
 
@@ -46,15 +47,18 @@ final class Planner {
   private final List<String> absentDesigns;
   private final List<Assignment> inFile;
   private final List<Assignment> given;
+  private final Set<String> sweptOrigins;
   private final @Nullable String typedLaunch;
   private final Optional<String> emulatedFor;
   private final Optional<String> onlyDesign;
 
-  /// `onlyDesign` replaces the designs of the experiment.
+  /// `swept` has the origin of each argument that is one value of a [CommandSweep]. `onlyDesign` replaces the designs
+  /// of the experiment.
   Planner(
-      ExperimentFile experiment, Map<String, String> arguments, List<EngineFactory> installed,
-      Function<String, WorkloadFiles.Content> reader, Optional<String> onlyDesign) {
+      ExperimentFile experiment, Map<String, String> arguments, Map<String, String> swept,
+      List<EngineFactory> installed, Function<String, WorkloadFiles.Content> reader, Optional<String> onlyDesign) {
     this.experiment = experiment;
+    this.sweptOrigins = Set.copyOf(swept.values());
     this.onlyDesign = onlyDesign;
     this.factories = Engines.withLibraries(installed, allSettings(experiment, arguments));
     this.settings = Settings.of(factories, experiment.phases());
@@ -66,8 +70,8 @@ final class Planner {
     this.typedLaunch = arguments.get(NodeHosts.LAUNCH);
     List<Assignment> written = validated(experiment.assignments());
     this.given = validated(new TreeMap<>(arguments).entrySet().stream()
-        .map(each -> new Assignment(
-            Settings.keyOf(each.getKey()), each.getValue(), Layer.COMMAND_LINE, "--set " + each.getKey()))
+        .map(each -> new Assignment(Settings.keyOf(each.getKey()), each.getValue(), Layer.COMMAND_LINE,
+            swept.getOrDefault(each.getKey(), "--set " + each.getKey())))
         .toList());
     Predicate<String> isReplaced =
         WorkloadSettings.replacedByFile(experiment, Assignment.texts(given).get(WorkloadSettings.SPEC));
@@ -124,14 +128,15 @@ final class Planner {
     Variants variants = Variants.plan(variantsOfFile(), base, points, factories(designs));
     checkCellCount(designs, repeats, variants.count());
     PreparedPoints prepared = new PreparedPoints(points, base,
-        variants.count() > 0 || !experiment.sweep().isEmpty() || !experiment.goals().isEmpty());
+        variants.count() > 0 || !experiment.sweep().isEmpty() || !sweptOrigins.isEmpty()
+            || !experiment.goals().isEmpty());
     List<String> notices = Stream.of(variants.notices(), skippedPoints, skippedOpenLoops(points), prepared.notices(),
         emulatedFor.stream()
             .map(design -> design + " cannot be simulated, so all designs run on the real clock, on emulated disks")
             .toList(),
         unsimulatedDesigns(base).stream().map(design -> design + " is skipped: it cannot be simulated").toList(),
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
-        KeyEffects.check(experiment, settings, base, prepared.measured()),
+        KeyEffects.check(experiment, settings, base, prepared.measured(), sweptOrigins),
         Conditions.notices(asked(), prepared.measured()),
         prepared.measured().stream().flatMap(this::inputNotices).distinct().toList(),
         EqualTerms.notices(experiment, factories, prepared.measured()))
@@ -323,7 +328,6 @@ final class Planner {
   /// Every combination of the sweep, on top of the label and the settings (`own`) of a named point, if there is one.
   private List<PlannedPoint> sweptPoints(
       Map<String, String> name, List<String> designs, List<PhasePlan> phases, List<Assignment> own) {
-    List<List<Assignment>> combinations = List.of(List.of());
     for (List<Assignment> values : experiment.sweep().values()) {
       Set<Map<String, String>> seen = new HashSet<>();
       for (Assignment value : values) {
@@ -332,10 +336,8 @@ final class Planner {
               value.origin() + ": sweep " + value.key() + " has the value " + value.text() + " twice; keep one");
         }
       }
-      combinations = combinations.stream()
-          .flatMap(head -> values.stream().map(value -> Stream.concat(head.stream(), Stream.of(value)).toList()))
-          .toList();
     }
+    List<List<Assignment>> combinations = combinations(experiment.sweep().values());
     List<Integer> order = new ArrayList<>(IntStream.range(0, combinations.size()).boxed().toList());
     if (order.size() > LARGE_SWEEP_POINTS) {
       // In sweep order, thousands of valid points may precede the first one with an invalid value.
@@ -356,6 +358,17 @@ final class Planner {
     return designs.isEmpty()
         ? List.of(points.firstEntry().getValue())
         : points.values().stream().filter(point -> !point.designs().isEmpty()).toList();
+  }
+
+  /// Each with one value of every sweep.
+  static List<List<Assignment>> combinations(Collection<List<Assignment>> sweeps) {
+    List<List<Assignment>> combinations = List.of(List.of());
+    for (List<Assignment> values : sweeps) {
+      combinations = combinations.stream()
+          .flatMap(head -> values.stream().map(value -> Stream.concat(head.stream(), Stream.of(value)).toList()))
+          .toList();
+    }
+    return combinations;
   }
 
   private List<PlannedPoint> namedPoints(List<ExperimentPoint> chosen, List<String> designs) {

@@ -1,8 +1,6 @@
 package org.rumbench.harness.plan;
 
 import java.math.BigDecimal;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,22 +8,11 @@ import org.rumbench.analysis.Units;
 
 /// Converts durations and sizes to the unit that ends the name of their setting: `2min` for `run.seconds` is 120.
 final class SettingUnits {
-  private static final Map<String, String> BY_SUFFIX = Map.ofEntries(Map.entry("seconds", "s"), Map.entry("millis", "ms"),
-      Map.entry("micros", "us"), Map.entry("nanos", "ns"), Map.entry("minutes", "min"), Map.entry("kib", "KiB"), Map.entry("mib", "MiB"),
-      Map.entry("bytes", "B"), Map.entry("bytespersecond", "B"), Map.entry("fieldlength", "B"), Map.entry("maxexecutiontime", "s"),
-      Map.entry(".rate", "op/s"));
   private static final Pattern PERCENT = Pattern.compile("([0-9.]+) ?%");
   /// Cassandra's forms too.
   private static final Pattern PERCENTILE = Pattern.compile("(?i)p?([0-9.]+) ?(%|p|percentile)?");
 
   private SettingUnits() {}
-
-  /// The unit of a key, if it has one.
-  static Optional<String> of(String key) {
-    String name = key.toLowerCase(Locale.ROOT);
-    return BY_SUFFIX.entrySet().stream().filter(each -> name.endsWith(each.getKey())).map(Map.Entry::getValue)
-        .findFirst();
-  }
 
   /// A quantity with a unit as a bare number. Any other text is returned unchanged, for the caller to validate.
   static String convert(String key, String text) {
@@ -33,12 +20,14 @@ final class SettingUnits {
     if (key.matches(".*[pP]ercent(ile)?") && percentage.matches()) {
       return percentage.group(1);
     }
-    Optional<String> unit = of(key);
+    Optional<String> unit = Units.ofSetting(key);
     if (unit.isEmpty() || text.isEmpty() || !Character.isLetter(text.charAt(text.length() - 1))) {
       return text;
     }
     try {
-      double value = Units.parse(key.endsWith("PerSecond") ? text.replaceFirst("/s$", "") : text, unit.get());
+      String quantity = key.endsWith("PerSecond") ? text.replaceFirst("/s$", "")
+          : unit.get().equals("s") ? text.replaceFirst("(?<=[0-9 ])m$", "min") : text;
+      double value = Units.parse(quantity, unit.get());
       // No power of ten is a whole number of MiB.
       boolean isRounded = unit.get().equals("MiB") && value >= 50 && text.matches("(?i).*[kmgt]b");
       return BigDecimal.valueOf(isRounded ? Math.rint(value) : value).stripTrailingZeros().toPlainString();
@@ -49,7 +38,7 @@ final class SettingUnits {
 
   /// The end of an error message that says which units a key takes; empty if none.
   static String hint(String key) {
-    return of(key).filter(Units::isDurationOrSize)
+    return Units.ofSetting(key).filter(Units::isDurationOrSize)
         .map(unit -> " (in " + unit + "); it may be written as " + Units.expected(unit)).orElse("");
   }
 }

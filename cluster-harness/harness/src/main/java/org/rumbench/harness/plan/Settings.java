@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.rumbench.analysis.Units;
 import org.rumbench.cluster.Heartbeats;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -257,6 +258,8 @@ public final class Settings {
       Set<String> keys = key.startsWith(SHARED_PREFIX) ? sharedOptions : byKey.keySet();
       String hint = Stream.concat(sharedOptions.stream().sorted(), byKey.keySet().stream())
           .filter(known -> known.endsWith("." + key)).findFirst()
+          .or(() -> Likely.of(key, Stream.of(RunOption.values()).map(RunOption::word).toList(), 2)
+              .filter(_ -> origin.startsWith(CommandSweep.OPTION)))
           .or(() -> Optional.ofNullable(SHORT_NAMES.get(key.toLowerCase(Locale.ROOT))))
           .or(() -> Likely.of(key, keys, Math.max(3, key.length() / 3)))
           .map(known -> "; did you mean " + known + "?").orElse("");
@@ -274,10 +277,10 @@ public final class Settings {
       case DOUBLE, LONG -> {
         // Runs record `64m`, which an engine reads itself, as it is.
         boolean isNative = option.kind() == OptionSpec.Kind.LONG && text.matches("(?i)[0-9_]+[kmg]")
-            && SettingUnits.of(key).orElse("B").equals("B");
+            && Units.ofSetting(key).orElse("B").equals("B");
         String number = isNative ? text : SettingUnits.convert(key, text);
         // An engine would read the duration `5m` as 5 × 2^20.
-        boolean isAmbiguous = number.matches(".*[mM]") && !SettingUnits.of(key).orElse("B").endsWith("B");
+        boolean isAmbiguous = number.matches(".*[mM]") && !Units.ofSetting(key).orElse("B").endsWith("B");
         if (isAmbiguous || !parses(option, number)) {
           throw setting.refusal(text, origin,
               (option.kind() == OptionSpec.Kind.LONG ? "a whole number" : "a number") + SettingUnits.hint(key));

@@ -1,6 +1,7 @@
 package org.rumbench.harness.run;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,6 +22,8 @@ final class AnswerText {
   private static final int HEADING_WIDTH = 19;
   /// Leaves room for six metrics.
   private static final int BRIEF_HEADING_WIDTH = 13;
+  private static final int POINT_WIDTH = 22;
+  private static final String INDENT = "  ";
   private static final String BINDING = " (Java binding)";
 
   private AnswerText() {}
@@ -50,28 +53,54 @@ final class AnswerText {
     return text.isEmpty() ? "" : text + RunText.wrap(caption, RunText.TABLE_COLUMNS);
   }
 
+  /// Brief points that all have every column share one table.
   private static String byPoint(AnswerTable table, boolean isBrief) {
-    return table.rows().stream().collect(Collectors.groupingBy(Row::point, LinkedHashMap::new, Collectors.toList()))
-        .values().stream().map(rows -> byDesign(table, rows, isBrief)).filter(text -> !text.isEmpty())
+    Collection<List<Row>> points = table.rows().stream()
+        .collect(Collectors.groupingBy(Row::point, LinkedHashMap::new, Collectors.toList())).values();
+    if (isBrief && points.size() > 1 && points.stream().map(rows -> indexes(table, rows)).distinct().count() == 1) {
+      List<Integer> indexes = indexes(table, table.rows());
+      List<List<String>> lines = new ArrayList<>();
+      addHeadings(lines, table, indexes, true);
+      for (List<Row> rows : points) {
+        add(lines, RunText.wrap(rows.getFirst().point(), POINT_WIDTH).lines().toList(),
+            withLabel(table, "", indexes.stream().map(_ -> List.of())));
+        rows.forEach(row -> addRow(lines, table, table.rows(), row, INDENT, true));
+      }
+      return indexes.isEmpty() ? "" : render(lines);
+    }
+    return points.stream().map(rows -> byDesign(table, rows, isBrief)).filter(text -> !text.isEmpty())
         .collect(Collectors.joining("\n"));
   }
 
   /// The rows of one point, in the columns that have a value there.
   private static String byDesign(AnswerTable table, List<Row> rows, boolean isBrief) {
-    List<Integer> indexes = IntStream.range(0, table.columns().size())
+    List<Integer> indexes = indexes(table, rows);
+    List<List<String>> lines = new ArrayList<>();
+    addHeadings(lines, table, indexes, isBrief);
+    rows.forEach(row -> addRow(lines, table, rows, row, "", isBrief));
+    return indexes.isEmpty() ? "" : RunText.wrap(rows.getFirst().point()) + render(lines);
+  }
+
+  private static List<Integer> indexes(AnswerTable table, List<Row> rows) {
+    return IntStream.range(0, table.columns().size())
         .filter(index -> rows.stream().anyMatch(row -> !Double.isNaN(row.entries().get(index).value())))
         .boxed().toList();
-    List<List<String>> lines = new ArrayList<>();
+  }
+
+  private static void addHeadings(List<List<String>> lines, AnswerTable table, List<Integer> indexes, boolean isBrief) {
     add(lines, List.of(), withLabel(table, table.labelTitle(),
         indexes.stream().map(table.columns()::get).map(column -> heading(column, isBrief))));
-    for (Row row : rows) {
-      String name = isBrief ? row.name().replace(BINDING, "") : row.name();
-      List<String> nameLines = List.of(name.split(" (?=\\(Java binding)|, (?=latency at )", -1));
-      add(lines, nameLines, withLabel(table, row.label(), indexes.stream().map(index -> isBrief
-          ? List.of(aligned(rows, row, index, table.isOfBaselines()))
-          : lines(row.entries().get(index), table.rows().size() > MAX_FULL_ROWS))));
-    }
-    return indexes.isEmpty() ? "" : RunText.wrap(rows.getFirst().point()) + render(lines);
+  }
+
+  /// `rows` are those that share its columns.
+  private static void addRow(
+      List<List<String>> lines, AnswerTable table, List<Row> rows, Row row, String indent, boolean isBrief) {
+    String name = isBrief ? row.name().replace(BINDING, "") : row.name();
+    List<String> nameLines =
+        Stream.of(name.split(" (?=\\(Java binding)|, (?=latency at )", -1)).map(line -> indent + line).toList();
+    add(lines, nameLines, withLabel(table, row.label(), indexes(table, rows).stream().map(index -> isBrief
+        ? List.of(aligned(rows, row, index, table.isOfBaselines()))
+        : lines(row.entries().get(index), table.rows().size() > MAX_FULL_ROWS))));
   }
 
   private static Stream<List<String>> withLabel(AnswerTable table, String label, Stream<List<String>> values) {

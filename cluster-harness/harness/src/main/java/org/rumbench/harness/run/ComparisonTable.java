@@ -78,6 +78,8 @@ public final class ComparisonTable {
 
   private static void addRun(List<String> lines, String role, MicroRun run) {
     lines.add(heading(role, run.id(), run.provenance()));
+    run.results().stream().flatMap(each -> Stream.ofNullable(MicroGroup.conditions(each).get(MicroAnswer.OPTIONS)))
+        .distinct().forEach(options -> lines.add("           options: " + options));
     new MicroAnswer(run).warnings().forEach(warning -> lines.add("           " + warning));
     run.results().stream().map(each -> MicroGroup.conditions(each).getOrDefault(MicroAnswer.JVM_FLAGS, ""))
         .flatMap(flags -> Stream.of(flags.split(" ", -1)))

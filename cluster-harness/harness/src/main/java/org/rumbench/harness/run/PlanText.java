@@ -71,8 +71,8 @@ import org.rumbench.workload.WorkloadSpec;
 /// directories.
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
-      "(experiment|designs|workload|deletes|records|target|memory|concurrency|prepared stores|cells|time|disk): "
-          + "|JIT compiler|notice|warning|assumptions|no turns: .*repeats");
+      "(experiment|designs|sweep|workload|deletes|records|target|memory|concurrency|prepared stores|cells|time|disk)"
+          + ": |JIT compiler|notice|warning|assumptions|no turns: .*repeats");
 
   /// Less disk space is worth a line only for prepared stores.
   private static final double LARGE_BYTES = 1e9;
@@ -96,6 +96,7 @@ public final class PlanText {
     lines.add("experiment: " + plan.experiment().name()
         + (plan.experiment().question().isEmpty() ? "" : ". " + plan.experiment().question()));
     lines.add("designs: " + String.join(", ", plan.designs()));
+    SweepText.of(plan).ifPresent(lines::add);
     add(lines, plan, "workload", cell -> workload(cell.configuration()));
     add(lines, plan, "trace", TraceText::identity);
     add(lines, plan, "import", TraceText::importNotes);
@@ -432,8 +433,7 @@ public final class PlanText {
       }
       notices.add(PlannedFaults.notice(cell.configuration(), cell.phases()));
     }
-    plan.cells().stream().filter(cell -> cell.repeat() == 1).map(PlannedCell::configuration).distinct()
-        .forEach(settings -> notices.addAll(AutoMemory.notices(settings, plan.showsTimings())));
+    notices.addAll(memoryNotices(plan));
     if (plan.cells().stream().anyMatch(DirectReads::needsTemporaryParent)) {
       notices.add(DirectReads.notice());
     }
@@ -443,6 +443,20 @@ public final class PlanText {
     notices.addAll(ProcessMeter.notices());
     notices.remove("");
     return List.copyOf(notices);
+  }
+
+  /// In a sweep, one that holds only at some points names them.
+  private static List<String> memoryNotices(ExperimentPlan plan) {
+    Set<String> swept = plan.experiment().sweep().keySet();
+    Map<String, Set<String>> points = new LinkedHashMap<>();
+    plan.cells().stream().filter(cell -> cell.repeat() == 1)
+        .forEach(cell -> AutoMemory.notices(cell.configuration(), plan.showsTimings()).forEach(
+            notice -> points.computeIfAbsent(notice, _ -> new LinkedHashSet<>()).add(point(cell.sweep(), swept))));
+    long all = plan.cells().stream().map(cell -> point(cell.sweep(), swept)).distinct().count();
+    return points.entrySet().stream()
+        .map(each -> (each.getValue().size() == all ? "" : "at " + String.join(", ", each.getValue()) + ", ")
+            + each.getKey())
+        .toList();
   }
 
   /// Whether every point takes part in every repeat.

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.Redaction;
+import org.rumbench.harness.plan.CommandSweep;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExplicitKeys;
 import org.rumbench.harness.plan.ExternalEngines;
@@ -44,6 +46,7 @@ final class RecordAssembly {
   private final String startTime;
   private final String commandLine;
   private final List<String> explicitKeys;
+  private final Map<String, String> varied;
   private final List<PointValues> points;
   private final List<String> notices;
   private final String engineFiles;
@@ -61,7 +64,8 @@ final class RecordAssembly {
     this.machine = machine;
     this.startTime = startTime;
     this.explicitKeys = ExplicitKeys.of(plan, run.given());
-    this.points = points(plan);
+    this.varied = CommandSweep.variedSettings(plan);
+    this.points = points(plan, varied.keySet());
     String redacted = commandLine;
     for (String key : explicitKeys) {
       redacted = plan.experiment().isSecret(key) ? Redaction.commandLine(redacted, key) : redacted;
@@ -86,8 +90,9 @@ final class RecordAssembly {
     if (!engineFiles.isEmpty()) {
       configuration.put(ExternalEngines.FILES, engineFiles);
     }
-    plan.experiment().sweep().keySet().forEach(key -> configuration.put(key,
-        plan.cells().stream().map(cell -> cell.sweep().get(key)).distinct().collect(Collectors.joining(" | "))));
+    configuration.putAll(varied);
+    plan.experiment().sweep().keySet().forEach(key -> configuration.put(key, plan.cells().stream()
+        .map(cell -> cell.sweep().get(key)).distinct().collect(Collectors.joining(Provenance.BETWEEN_VALUES))));
     configuration.replaceAll(Redaction::setting);
     return new Provenance(machine.commit(), machine.isDirty(), plan.base().longOf("workload.seed"), machine.host(),
         machine.cpu(), machine.cores(), machine.memoryBytes(), machine.kernel(), machine.filesystem(),
@@ -96,11 +101,12 @@ final class RecordAssembly {
   }
 
   /// A variant differs from its point by its recipe, which the configuration has.
-  private static List<PointValues> points(ExperimentPlan plan) {
+  private static List<PointValues> points(ExperimentPlan plan, Set<String> varied) {
     Map<SortedMap<String, String>, SortedMap<String, String>> points = new LinkedHashMap<>();
     for (PlannedCell cell : plan.defaults().cells().stream().filter(each -> each.repeat() == 1).toList()) {
       cell.configuration().texts().forEach((key, text) -> {
-        boolean differs = !text.equals(plan.base().texts().get(key)) || cell.sweep().containsKey(key);
+        boolean differs =
+            !text.equals(plan.base().texts().get(key)) || cell.sweep().containsKey(key) || varied.contains(key);
         if (differs && Settings.concerns(key, cell.design())) {
           points.computeIfAbsent(cell.sweep(), _ -> new TreeMap<>()).put(key, Redaction.setting(key, text));
         }

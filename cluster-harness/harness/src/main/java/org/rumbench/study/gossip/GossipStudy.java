@@ -165,12 +165,8 @@ public final class GossipStudy implements Study {
   }
 
   private static StudyView.Curves curves(MetricSpec metric, List<CellSummary> summaries) {
-    SortedMap<Double, String> ticks = new TreeMap<>();
-    for (int members = 0; members <= SIZES.getLast(); members += 50) {
-      ticks.put((double) members, Integer.toString(members));
-    }
     return new StudyView.Curves(
-        metric.title(), "members", ticks, metric.unit(), metric.equals(MESSAGES) || metric.equals(TRAFFIC),
+        metric.title(), "members", new TreeMap<>(), metric.unit(), metric.equals(MESSAGES) || metric.equals(TRAFFIC),
         summaries.stream().map(each -> new StudyView.Line(name(each, summaries), each.design(), series(each, metric)))
             .toList());
   }

@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
@@ -20,6 +19,7 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Uncertainty;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Floor;
 import org.rumbench.result.MarkKind;
@@ -35,7 +35,6 @@ final class LadderView {
       + "steps are not measured; 0 means that every step missed. Curves omit steps that were not sustained, and "
       + "percentiles with fewer than ten samples beyond them.";
 
-  private static final int MAX_TICKS = 6;
 
   record Chart(Metric metric, OperationGroup group, double percentile) {
     Optional<Estimate> of(Phase phase) {
@@ -163,16 +162,15 @@ final class LadderView {
     if (!noop.isEmpty()) {
       lines.add(new StudyView.Line("floor (no storage)" + (isDisturbed ? ", disturbed" : ""), "floor", noop));
     }
-    SortedMap<Double, String> ticks = ticks(phases.isEmpty() ? 1 : phases.lastKey());
     Ladder ladder = ladders(point.getFirst()).findFirst().orElseThrow();
     if (ladder.percentile() == chart.percentile && lines.stream().anyMatch(line -> !line.points().isEmpty())) {
       Estimate target = new Estimate(ladder.targetNanos() / 1e6, null, null, 1);
-      lines.add(new StudyView.Line("target, " + Units.format(ladder.targetNanos(), "ns", Units::number), "target",
-          new TreeMap<>(Map.of(0.0, target, ticks.lastKey(), target))));
+      lines.add(new StudyView.Line("target, " + Units.format(ladder.targetNanos(), "ns", Units::number),
+          StudyView.Line.TARGET, new TreeMap<>(Map.of(0.0, target, phases.lastKey(), target))));
     }
     String title = chart.metric.title() + (point.getFirst().shown().isSimulated() ? " (modelled)" : "")
         + (point.getFirst().shown().hasEmulatedDisk() ? " (emulated)" : "");
-    return new StudyView.Curves(title, "offered rate, op/s", ticks, "ms", true, lines);
+    return new StudyView.Curves(title, "offered rate, op/s", new TreeMap<>(), "ms", true, lines);
   }
 
   /// A point for each step that all repeats sustained: the median of only those that kept up would flatter the design.
@@ -183,22 +181,13 @@ final class LadderView {
       double[] values = repeats.stream().flatMap(step -> chart.of(step.phase()).stream())
           .mapToDouble(Estimate::median).toArray();
       if (values.length == summary.measured().size()) {
+        Estimate value = chart.metric.aggregate(values);
+        // The table has the interval of the common step.
+        boolean isCommon = repeats.getFirst().phase().name().equals(Phase.RUN);
         points.put(repeats.stream().mapToDouble(Ladder.Step::rate).average().orElseThrow(),
-            chart.metric.aggregate(values));
+            Uncertainty.of(chart.metric, summary).filter(_ -> isCommon).orElse(value));
       }
     }
     return points;
-  }
-
-  /// Round rates from 0 to at least `highest`.
-  private static SortedMap<Double, String> ticks(double highest) {
-    double decade = Math.pow(10, Math.floor(Math.log10(highest / MAX_TICKS)));
-    double step = DoubleStream.of(1, 2, 5, 10).map(lead -> lead * decade)
-        .filter(each -> MAX_TICKS * each >= highest).findFirst().orElseThrow();
-    SortedMap<Double, String> ticks = new TreeMap<>();
-    for (int tick = 0; (tick - 1) * step < highest; tick++) {
-      ticks.put(tick * step, Units.number(tick * step));
-    }
-    return ticks;
   }
 }

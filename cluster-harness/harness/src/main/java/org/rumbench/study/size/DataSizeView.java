@@ -18,6 +18,7 @@ import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Uncertainty;
 import org.rumbench.result.MetricSpec;
 
 /// A chart for each metric over the size, and the sizes between which two designs change places.
@@ -127,7 +128,8 @@ record DataSizeView(List<CellSummary> summaries) {
 
   private StudyView.Line measured(String design, Metric metric) {
     SortedMap<Double, Estimate> points = new TreeMap<>();
-    of(design).forEach(each -> each.estimate(metric).ifPresent(estimate -> points.put(position(each), estimate)));
+    of(design).forEach(each ->
+        Uncertainty.of(metric, each).ifPresent(estimate -> points.put(position(each), estimate)));
     return new StudyView.Line(design, design, points);
   }
 

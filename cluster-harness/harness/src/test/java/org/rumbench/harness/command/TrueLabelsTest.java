@@ -24,6 +24,7 @@ import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExperimentPoint;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.WorkloadOptions;
 import org.rumbench.result.Goal;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;

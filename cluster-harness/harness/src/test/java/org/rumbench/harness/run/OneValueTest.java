@@ -48,7 +48,8 @@ final class OneValueTest {
     assertThat(RunText.firstScreen(run)).containsPattern("(?m)^leveled .* " + number + "\\b");
     assertThat(ReportPage.render(run)).containsPattern("<tr><th scope=\"row\">leveled</th>.*<td>" + number + "\\b");
     String chart = Objects.requireNonNull(
-        ReportPage.figuresWithData(run, List.of(), null).get("percentiles-of-read-response-time-phase-run.csv"));
+        ReportPage.figuresWithData(run, List.of(), null).files()
+            .get("percentiles-of-read-response-time-phase-run.csv"));
     assertThat(chart).containsPattern("(?m)^\"?leveled.*,99," + millis + "(,|$)");
     assertThat(field(DetailCsv.percentiles(run), "leveled_r1,.*,run,READ,RESPONSE,\\d+,99,.*", "keptLatencyNanos"))
         .isEqualTo(Long.toString(Math.round(millis * 1e6)));

@@ -23,6 +23,7 @@ import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.StoreSettings;
+import org.rumbench.harness.plan.WorkloadOptions;
 import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.VariantCells;
 

@@ -1,0 +1,56 @@
+package org.rumbench.microbench;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.store.Stores;
+
+/// The engine options of `--set`, which reach the forks as system properties. As a parameter of JMH they would be part
+/// of a score's name, and a result with them could not be compared with one without.
+final class DesignOptions {
+  private static final String PROPERTY = "rumbench.";
+  /// Starts the JVM flag of each.
+  static final String FLAG = "-D" + PROPERTY + Settings.ENGINE_PREFIX;
+
+  private DesignOptions() {}
+
+  /// The JVM flags for `--set` arguments; refuses one that no design takes. A bare option is that of every design.
+  static List<String> flags(List<String> arguments, Collection<String> designs) {
+    Settings catalogue = Settings.of(Engines.all(), List.of());
+    Map<String, String> given = new TreeMap<>();
+    for (String argument : arguments) {
+      String[] parts = argument.split("=", 2);
+      UserException.require(parts.length == 2, "--set " + argument + ": write it as engine.DESIGN.OPTION=VALUE");
+      String key = (parts[0].contains(".") ? "" : Settings.SHARED_PREFIX) + parts[0].strip();
+      UserException.require(key.startsWith(Settings.ENGINE_PREFIX),
+          "--set " + key + ": micro takes only engine options; ./rumbench engines --options lists them");
+      String text = catalogue.checked(key, parts[1], "--set " + parts[0]);
+      UserException.require(catalogue.withoutShared(Map.of(key, text), List.copyOf(designs)).keySet().stream()
+              .anyMatch(own -> designs.stream().anyMatch(design -> Settings.concerns(own, design))),
+          "--set " + parts[0] + ": no selected design has this option; add one with --engines");
+      given.put(key, text);
+    }
+    Map<String, String> options = new TreeMap<>();
+    for (String design : given.isEmpty() ? List.<String>of() : designs) {
+      Map<String, String> own = catalogue.withoutShared(given, List.of(design));
+      own.keySet().removeIf(key -> !Settings.concerns(key, design));
+      options.putAll(own);
+      own.put(Settings.TARGET, "engine");
+      var _ = Stores.setup(design, catalogue, own, "--set ");
+    }
+    return options.entrySet().stream().map(each -> "-D" + PROPERTY + each).toList();
+  }
+
+  /// The settings of a design in this fork.
+  static Map<String, String> of(String design) {
+    Map<String, String> settings = new TreeMap<>();
+    System.getProperties().stringPropertyNames().stream()
+        .filter(name -> name.startsWith(PROPERTY + Settings.ENGINE_PREFIX + design + "."))
+        .forEach(name -> settings.put(name.substring(PROPERTY.length()), System.getProperty(name)));
+    return settings;
+  }
+}
