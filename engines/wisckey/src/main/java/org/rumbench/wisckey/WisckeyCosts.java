@@ -45,8 +45,10 @@ final class WisckeyCosts {
         appendBytes + copies * copyBytes + log.collected() * pointerBytes,
         log.meanRecords() * storedBytes + segmentBytes, log.peakRecords() * storedBytes + 2 * segmentBytes,
         log.zones(traffic, storedBytes));
-    // A collection looks up every value of its segments. A compaction reads each value that it relocates by itself.
+    // A collection looks up every value of its segments, and each live one again when it moves the pointer.
+    // A compaction reads each value that it relocates by itself.
     double scanned = log.scanned(options.collectDeadFraction());
-    return costs.plus(new BackgroundReads(scanned * storedBytes, log.relocated() + scanned * tree.uncachedShare()));
+    double lookupReads = (scanned + log.collected()) * tree.uncachedShare();
+    return costs.plus(new BackgroundReads(scanned * storedBytes, log.relocated() + lookupReads));
   }
 }

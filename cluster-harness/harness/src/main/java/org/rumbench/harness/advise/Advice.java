@@ -4,18 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
-import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
-import org.rumbench.engine.cost.KeyModel;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 import org.rumbench.workload.WorkloadSpec;
@@ -51,8 +48,7 @@ public final class Advice {
     double minBytes = (double) Scale.MIN_RECORDS * workload.recordBytes();
     double defaultBytes = Math.max(minBytes, Math.min(dataBytes / CHECK_RATIO,
         Math.min(MAX_DEFAULT_MODEL_BYTES, DEFAULT_MODEL_RECORDS * workload.recordBytes())));
-    real = new Scale(
-        question, question.given().containsKey("workload.overwrites") ? workload : workload.longRun(), dataBytes);
+    real = Scale.real(question);
     model = new Scale(question, workload, modelBytes > 0 ? modelBytes : defaultBytes);
     check = new Scale(
         question, workload, checkBytes > 0 ? checkBytes : Math.min(dataBytes, CHECK_RATIO * model.dataBytes()));
@@ -66,12 +62,7 @@ public final class Advice {
             + AdviceText.disk(maxBytes) + ": at most --data, and 100 to 2^30 records");
       }
     }
-    designs = question.plan().designs().stream().map(Engines::named).toList();
-    for (EngineFactory design : designs) {
-      UserException.require(design instanceof CostModel, "--set engines: " + design.name() + " has no cost model; "
-          + (design instanceof KeyModel ? "add --keys, or " : "") + "choose from "
-          + String.join(", ", Experiments.DESIGNS));
-    }
+    designs = question.modelledDesigns();
     uncorrected = designs.stream().map(design -> candidate(design, Map.of())).toList();
     fitting = uncorrected.stream().filter(Candidate::fits).toList();
   }
@@ -132,14 +123,33 @@ public final class Advice {
     return model.records() < MIN_CORRECTING_RECORDS;
   }
 
+  /// The design at the step that fits the disk's space. If that needs too much memory or cannot serve the rate, at the
+  /// smallest step that fits, or else at the one that comes closest to the rate.
+  private Candidate candidate(EngineFactory design, Map<Quantity, Double> measured) {
+    Question question = real.question();
+    Candidate nearest = withinSpace(design, measured);
+    if (nearest.fits() || !nearest.isCapable() || nearest.diskBytes() > question.diskBytes()) {
+      return nearest;
+    }
+    List<Candidate> steps = question.steps(design).stream().map(step -> atStep(design, step, measured))
+        .filter(each -> each.hasRoom(question)).toList();
+    return steps.stream().filter(Candidate::fits).min(Comparator.comparingDouble(Candidate::diskBytes))
+        .or(() -> question.device().flatMap(device -> steps.stream()
+            .min(Comparator.comparingDouble(each -> each.demand(real.workload()).on(device).highest()))))
+        .orElse(nearest);
+  }
+
+  private Candidate atStep(EngineFactory design, Map<String, String> step, Map<Quantity, Double> measured) {
+    Costs costs = real.costs(design, step);
+    return Candidate.of(design, step, real, costs, corrected(design, real.forecast(costs), measured));
+  }
+
   /// The design with its own options if they fit the disk, or else with the loosest tighter step that does. If none
   /// does, with the one that needs the least.
-  private Candidate candidate(EngineFactory design, Map<Quantity, Double> measured) {
+  private Candidate withinSpace(EngineFactory design, Map<Quantity, Double> measured) {
     List<Candidate> tried = new ArrayList<>();
-    for (Map<String, String> step : Stream.concat(
-        Stream.of(Map.<String, String>of()), real.question().tighterSteps(design).stream()).toList()) {
-      Costs costs = real.costs(design, step);
-      Candidate next = Candidate.of(design, step, real, costs, corrected(design, real.forecast(costs), measured));
+    for (Map<String, String> step : real.question().tighterSteps(design)) {
+      Candidate next = atStep(design, step, measured);
       if (!tried.isEmpty() && next.value(Quantity.WRITE) < tried.getFirst().value(Quantity.WRITE)) {
         continue; // A tighter step that writes less has only moved the largest compaction past the end of the work.
       }

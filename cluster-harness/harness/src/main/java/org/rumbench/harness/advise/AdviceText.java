@@ -2,33 +2,49 @@ package org.rumbench.harness.advise;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Units;
+import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.harness.run.TextTable;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.StoredRun;
+import org.rumbench.storage.sim.DeviceModel;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
 /// The advice as text. Each table says whether it is forecast or measured, and at which size.
 final class AdviceText {
   private static final double DAY_SECONDS = 86_400;
+  /// Cached data need almost no I/O, and a higher load would say nothing.
+  private static final double MAX_LOAD = 1e7;
   private static final List<Metric> TIMED =
       List.of(Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99, Metric.RUN_THROUGHPUT);
 
   private AdviceText() {}
 
   static String question(Scale real) {
+    return "node      " + size(real) + "; " + space(real.question()) + "\n" + work(real);
+  }
+
+  static String space(Question question) {
+    return Double.isFinite(question.diskBytes()) ? disk(question.diskBytes()) + " of disk" : "no disk limit";
+  }
+
+  /// The lines of a question that a node and a cluster share.
+  static String work(Scale real) {
     WorkloadProfile workload = real.workload();
     WorkloadSpec.Requests requests = workload.spec().requests();
     String mix = Arrays.stream(OperationType.values()).filter(type -> workload.share(type) > 0)
@@ -41,17 +57,43 @@ final class AdviceText {
       case UNIFORM, LATEST, EXPONENTIAL, SEQUENTIAL ->
           requests.distribution().settingName() + " distribution";
     };
-    double diskBytes = real.question().diskBytes();
-    return String.format(Locale.ROOT, """
-        node      %s; %s
+    return device(real.question()) + String.format(Locale.ROOT, """
         records   %,d, with keys of %,d B and values of %,d B
         workload  %s; %s%s
         work      a load%s, then writes of %.2f times the data (%s)
-        """, size(real), Double.isFinite(diskBytes) ? disk(diskBytes) + " of disk" : "no disk limit", real.records(),
-        workload.keyBytes(), workload.valueBytes(), mix, skew,
+        """, real.records(), workload.keyBytes(), workload.valueBytes(), mix, skew,
         workload.spec().isUpdateReading() && workload.share(OperationType.UPDATE) > 0 ? "; updates read first" : "",
         workload.script().isSteady() && !workload.isLongRun() ? " and ageing" : "",
         real.writesPerRecord(), workload.isLongRun() ? "the long run" : "workload.overwrites");
+  }
+
+  private static String device(Question question) {
+    return question.deployment().flatMap(deployment -> deployment.device().map(device -> {
+      String reads = rates(device.readIops(), device.readBytesPerSecond());
+      String writes = rates(device.writeIops(), device.writeBytesPerSecond());
+      return "device    " + DeviceSettings.name(deployment.resolved()) + ": "
+          + (reads.equals(writes) ? reads : reads + " for reads; " + writes + " for writes") + "\n";
+    })).orElse("");
+  }
+
+  private static String rates(long iops, long bytesPerSecond) {
+    return Units.number((double) iops) + " IOPS and " + Units.number((double) bytesPerSecond / 1e6) + " MB/s";
+  }
+
+  /// What the forecasts assume or leave out, a line each.
+  static List<String> notes(Scale real) {
+    Question question = real.question();
+    List<String> notes = new ArrayList<>();
+    Stream.of(question.notes(), real.workload().caveats(), question.plan().notices()).forEach(notes::addAll);
+    if (question.device().isPresent()) {
+      notes.add("Loads leave out CPU, network and fsyncs, and say nothing of latency.");
+    } else if (question.deployment().flatMap(Deployment::device).isPresent()) {
+      notes.add("The I/O of scans is not forecast. For the load that fills the disk, run tail-latency.");
+    }
+    if (!question.ignoredSettings().isEmpty()) {
+      notes.add("The forecasts ignore " + list(question.ignoredSettings()) + ".");
+    }
+    return notes.stream().map(note -> "Note: " + note).toList();
   }
 
   static String forecasts(Scale real, List<Candidate> candidates, Set<String> corrected, String correction) {
@@ -67,8 +109,7 @@ final class AdviceText {
               + (corrected.isEmpty() || corrected.contains(each.design()) ? "" : " (uncorrected)")));
     }
     List<String> lines = new ArrayList<>(Verdict.lines(candidates, real));
-    Stream.of(real.question().notes(), workload.caveats(), real.question().plan().notices()).flatMap(List::stream)
-        .forEach(note -> lines.add("Note: " + note));
+    lines.addAll(notes(real));
     return "\nFORECAST for " + size(real) + ", from cost models"
         + (corrected.isEmpty() ? " alone\n" : correction + "\n") + TextTable.render(rows, 1)
         + "reads/write: read requests of compaction and garbage collection\n"
@@ -77,28 +118,54 @@ final class AdviceText {
         + lines.stream().map(AdviceText::wrapped).collect(Collectors.joining());
   }
 
-  /// What the request rate asks of the drive; empty without a rate.
+  /// The load that fills the device, and what the request rate asks of it; empty without either.
   private static String deviceLoad(Scale real, List<Candidate> candidates) {
     double rate = real.question().operationsPerSecond();
-    if (rate == 0) {
+    Optional<DeviceModel> device = real.question().device();
+    if (rate == 0 && device.isEmpty()) {
       return "";
     }
     WorkloadProfile workload = real.workload();
     double driveBytes = Double.isFinite(real.question().diskBytes())
         ? real.question().diskBytes()
         : candidates.stream().mapToDouble(Candidate::diskBytes).max().orElseThrow();
-    List<List<String>> rows = new ArrayList<>(List.of(List.of("design", "read IOPS", "written, MB/s", "drive writes per day")));
-    for (Candidate each : candidates) {
-      double bytesPerSecond = rate * workload.writeShare() * workload.recordBytes() * each.value(Quantity.WRITE);
-      rows.add(List.of(each.design(),
-          Units.number(rate * (workload.getShare() * each.value(Quantity.READ)
-              + workload.writeShare() * each.background().requests())),
-          Units.number(bytesPerSecond / 1e6),
-          Units.number(bytesPerSecond * DAY_SECONDS / driveBytes)));
+    ToDoubleFunction<Candidate> writtenBytes =
+        each -> rate * workload.writeShare() * workload.recordBytes() * each.value(Quantity.WRITE);
+    Map<String, Function<Candidate, String>> columns = new LinkedHashMap<>(Map.of("design", Candidate::design));
+    String title = "";
+    if (device.isPresent()) {
+      title = "Load that fills the disk. ";
+      columns.put("load, op/s", each -> load(each.demand(workload).on(device.get())));
+      columns.put("limited by", each -> each.demand(workload).on(device.get()).limit().words());
     }
-    return wrapped("At " + Units.number(rate) + " op/s, on a drive of " + disk(driveBytes)
-        + ". IOPS are those of gets and background work, without scans; the drive adds its own write amplification.")
-        + TextTable.render(rows, 1) + "\n";
+    if (rate > 0 && device.isPresent()) {
+      title += "The other columns are at " + Units.number(rate) + " op/s, on a drive of " + disk(driveBytes) + ".";
+      columns.put("IOPS", each -> Units.number(rate * each.demand(workload).count()));
+      columns.put("MB/s", each -> Units.number(rate * each.demand(workload).bytes() / 1e6));
+    } else if (rate > 0) {
+      title = "At " + Units.number(rate) + " op/s, on a drive of " + disk(driveBytes) + ". IOPS are those of gets and "
+          + "background work, without scans; the drive adds its own write amplification.";
+      columns.put("read IOPS", each -> Units.number(rate * (workload.getShare() * each.value(Quantity.READ)
+          + workload.writeShare() * each.background().requests())));
+      columns.put("written, MB/s", each -> Units.number(writtenBytes.applyAsDouble(each) / 1e6));
+    }
+    if (rate > 0) {
+      columns.put("drive writes per day",
+          each -> Units.number(writtenBytes.applyAsDouble(each) * DAY_SECONDS / driveBytes));
+    }
+    return wrapped(title) + table(columns, candidates) + "\n";
+  }
+
+  static <T> String table(Map<String, Function<T, String>> columns, List<T> items) {
+    List<List<String>> rows = new ArrayList<>(List.of(List.copyOf(columns.keySet())));
+    items.forEach(item -> rows.add(columns.values().stream().map(column -> column.apply(item)).toList()));
+    return TextTable.render(rows, 1);
+  }
+
+  /// The load that fills a disk with this utilisation at 1 op/s.
+  static String load(Utilisation perOperation) {
+    double load = perOperation.fillingLoad(1);
+    return load > MAX_LOAD ? "over " + Units.number(MAX_LOAD) : Units.number(load);
   }
 
   static String measurements(Scale model, StoredRun run) {
@@ -132,11 +199,15 @@ final class AdviceText {
     return line.replaceAll("(.{1,116})(?: |$)", "$1\n  ").stripTrailing() + "\n";
   }
 
+  static String list(List<String> names) {
+    return String.join(", ", names).replaceFirst(", ([^,]*)$", " and $1");
+  }
+
   static String number(@Nullable Double value) {
     return value == null ? "-" : String.format(Locale.ROOT, "%.2f", value);
   }
 
-  private static String percent(double share) {
+  static String percent(double share) {
     return Units.number(share * 100) + " %";
   }
 

@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.rumbench.analysis.Units;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.cost.BackgroundReads;
 import org.rumbench.engine.cost.CacheModel;
 import org.rumbench.engine.cost.Costs;
+import org.rumbench.engine.cost.KeyModel;
 import org.rumbench.harness.plan.SpaceLadders;
+import org.rumbench.storage.sim.DeviceModel;
 import org.rumbench.workload.OperationType;
 
 /// One design at the real size.
@@ -22,20 +25,17 @@ import org.rumbench.workload.OperationType;
 /// @param isCapable   whether any limits would let it run the workload
 /// @param step        the options of its space ladder that it has; empty for none
 /// @param background  what its background work reads for each write
+/// @param perGet      the requests of one get to the device
+/// @param perWrite    those of one write
 record Candidate(
     String design, Map<Quantity, Double> forecast, double memoryBytes, double diskBytes, List<String> obstacles,
-    boolean isCapable, Map<String, String> step, BackgroundReads background) {
+    boolean isCapable, Map<String, String> step, BackgroundReads background, DiskDemand perGet,
+    DiskDemand perWrite) {
   static Candidate of(
       EngineFactory design, Map<String, String> step, Scale real, Costs costs, Map<Quantity, Double> forecast) {
     Question question = real.question();
     double diskBytes = forecast.getOrDefault(Quantity.PEAK_SPACE, 0.0) * real.dataBytes();
-    List<String> obstacles = new ArrayList<>();
-    if (real.workload().share(OperationType.SCAN) > 0 && !design.capabilities().contains(Capability.ORDERED_SCAN)) {
-      obstacles.add("the workload has scans, and it has no ordered scan");
-    }
-    if (real.workload().spec().ttlMillis() > 0 && !design.capabilities().contains(Capability.EXPIRY)) {
-      obstacles.add("the workload has TTLs, and it has no expiry");
-    }
+    List<String> obstacles = new ArrayList<>(missingCapabilities(design, real.workload()));
     boolean isCapable = obstacles.isEmpty() && (costs.obstacle().isEmpty() || costs.peakMemoryBytes() > question.memoryBytes());
     if (costs.peakMemoryBytes() > question.memoryBytes()) {
       obstacles.add(String.format(Locale.ROOT,
@@ -50,8 +50,50 @@ record Candidate(
           + "it needs up to " + AdviceText.disk(diskBytes) + " of disk, above the limit of "
           + AdviceText.disk(question.diskBytes()));
     }
-    return new Candidate(design.name(), forecast, costs.peakMemoryBytes(), diskBytes, obstacles, isCapable, step,
-        costs.backgroundReads());
+    int recordBytes = real.workload().recordBytes();
+    // A tree reads the block around a record.
+    int readBytes = design instanceof KeyModel ? Math.max(CacheModel.PAGE_BYTES, recordBytes) : recordBytes;
+    Candidate candidate = new Candidate(design.name(), forecast, costs.peakMemoryBytes(), diskBytes, obstacles,
+        isCapable, step, costs.backgroundReads(),
+        DiskDemand.ofGet(forecast.getOrDefault(Quantity.READ, 0.0), readBytes),
+        DiskDemand.ofWrite(forecast.getOrDefault(Quantity.WRITE, 0.0) * recordBytes, costs.backgroundReads()));
+    question.device().flatMap(device -> candidate.overload(real, device)).ifPresent(obstacles::add);
+    return candidate;
+  }
+
+  /// Why a design cannot run a workload at any size.
+  static List<String> missingCapabilities(EngineFactory design, WorkloadProfile workload) {
+    List<String> missing = new ArrayList<>();
+    if (workload.share(OperationType.SCAN) > 0 && !design.capabilities().contains(Capability.ORDERED_SCAN)) {
+      missing.add("the workload has scans, and it has no ordered scan");
+    }
+    if (workload.spec().ttlMillis() > 0 && !design.capabilities().contains(Capability.EXPIRY)) {
+      missing.add("the workload has TTLs, and it has no expiry");
+    }
+    return missing;
+  }
+
+  private Optional<String> overload(Scale real, DeviceModel device) {
+    double rate = real.question().operationsPerSecond();
+    DiskDemand demand = demand(real.workload()).times(rate);
+    Utilisation used = demand.on(device);
+    if (used.highest() <= 1) {
+      return Optional.empty();
+    }
+    return Optional.of(String.format(Locale.ROOT,
+        "at %s op/s it needs %s IOPS and %s MB/s; limited by %s, it serves %s op/s%s", Units.number(rate),
+        Units.number(demand.count()), Units.number(demand.bytes() / 1e6), used.limit().words(),
+        Units.number(used.fillingLoad(rate)), step.isEmpty() ? "" : " with " + SpaceLadders.arguments(design, step)));
+  }
+
+  /// Of one operation.
+  DiskDemand demand(WorkloadProfile workload) {
+    return perGet.times(workload.getShare()).plus(perWrite.times(workload.writeShare()));
+  }
+
+  /// Whether it fits, apart from the rate.
+  boolean hasRoom(Question question) {
+    return isCapable && diskBytes <= question.diskBytes() && memoryBytes <= question.memoryBytes();
   }
 
   boolean fits() {

@@ -1,16 +1,23 @@
 package org.rumbench.harness.advise;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.cost.CostModel;
+import org.rumbench.engine.cost.KeyModel;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.SpaceLadders;
+import org.rumbench.storage.sim.DeviceModel;
 
 /// What the user asks about one node.
 ///
@@ -20,9 +27,14 @@ import org.rumbench.harness.plan.SpaceLadders;
 /// @param given     the settings that the user gave or implied
 /// @param plan      these settings as the planner resolves them, with the engine options for the real memory
 /// @param notes     assumptions to print with the answer
+/// @param deployment the device and the replication, if the user gave any
 public record Question(
     double dataBytes, double diskBytes, double operationsPerSecond, Map<String, String> given, ExperimentPlan plan,
-    List<String> notes) {
+    List<String> notes, Optional<Deployment> deployment) {
+  /// The settings that some forecast reads, beside those of the replication.
+  private static final Pattern FORECAST = Pattern.compile("engines|engine\\..*|plugins\\..*|workload\\..*");
+  private static final Pattern FORECAST_OF_DEVICE =
+      Pattern.compile("device(\\.((read|write)(Iops|BytesPerSecond)|burstMillis|latencyMicros))?");
   private static final Pattern RESERVED = Pattern.compile(
       "target|memory\\..*|max\\.operations|workload\\.(records|trace.*|ycsb\\.(recordcount|insertstart|insertcount))");
 
@@ -44,7 +56,7 @@ public record Question(
       throw new UserException(
           "--set workload.overwrites: must be above 0 and at most " + WorkloadProfile.MAX_OVERWRITES);
     }
-    Question question = new Question(dataBytes, diskBytes, 0, given, plan, notes);
+    Question question = new Question(dataBytes, diskBytes, 0, given, plan, notes, Optional.empty());
     WorkloadProfile workload = question.workload();
     int digits = Long.toString((long) (dataBytes / workload.recordBytes())).length();
     if (workload.spec().isOrdered() && workload.spec().keyBytes() == 0 && workload.spec().zeroPadding() < digits) {
@@ -57,13 +69,55 @@ public record Question(
   }
 
   /// The same for a node that serves this request rate.
-  public Question at(double rate) {
-    return new Question(dataBytes, diskBytes, rate, given, plan, notes);
+  public Question at(double rate, Optional<Deployment> on) {
+    return new Question(dataBytes, diskBytes, rate, given, plan, notes, on);
   }
 
-  /// The options of a design's tighter steps, the loosest first, without those that would replace a given one.
+  /// The same for a node with this much data.
+  Question withData(double bytes) {
+    return new Question(bytes, diskBytes, operationsPerSecond, given, plan, notes, deployment);
+  }
+
+  /// The device whose load is forecast: none for a workload with scans, whose I/O no cost model knows.
+  Optional<DeviceModel> device() {
+    return deployment.flatMap(Deployment::device).filter(_ -> !workload().hasScans());
+  }
+
+  /// Its designs; refuses one without a cost model.
+  List<EngineFactory> modelledDesigns() {
+    List<EngineFactory> designs = plan.designs().stream().map(Engines::named).toList();
+    for (EngineFactory design : designs) {
+      UserException.require(design instanceof CostModel, "--set engines: " + design.name() + " has no cost model; "
+          + (design instanceof KeyModel ? "add --keys, or " : "") + "choose from "
+          + String.join(", ", Experiments.DESIGNS));
+    }
+    return designs;
+  }
+
+  /// The given settings that no forecast reads.
+  List<String> ignoredSettings() {
+    boolean hasDevice = device().isPresent();
+    return Stream.concat(given.keySet().stream().filter(key -> !FORECAST.matcher(key).matches()),
+            deployment.stream().flatMap(each -> each.given().keySet().stream())
+                .filter(key -> !Deployment.isReplication(key))
+                .filter(key -> !hasDevice || !FORECAST_OF_DEVICE.matcher(key).matches()))
+        .sorted().toList();
+  }
+
+  /// A design's own options, and then those of its tighter steps, the loosest first.
   List<Map<String, String>> tighterSteps(EngineFactory design) {
-    return SpaceLadders.of(design).headMap(0L, false).descendingMap().values().stream()
+    return open(design, SpaceLadders.of(design).headMap(0L, true).descendingMap().values());
+  }
+
+  /// The same, followed by its looser steps.
+  List<Map<String, String>> steps(EngineFactory design) {
+    List<Map<String, String>> looser = open(design, SpaceLadders.of(design).tailMap(0L, false).values());
+    return Stream.concat(tighterSteps(design).stream(), looser.stream()).toList();
+  }
+
+  /// Without the steps that would replace a given option.
+  private List<Map<String, String>> open(EngineFactory design, Collection<Map<String, String>> steps) {
+    return steps.stream()
         .filter(step -> step.keySet().stream().noneMatch(option -> given.containsKey(Settings.SHARED_PREFIX + option)
             || given.containsKey(Settings.ENGINE_PREFIX + design.name() + "." + option)))
         .toList();

@@ -19,6 +19,13 @@ record Scale(Question question, WorkloadProfile workload, double dataBytes) {
   /// Sizes stop shrinking at those for this budget: with smaller files, a run would measure file creation and fsync.
   private static final long MIN_BUDGET_BYTES = 4 << 20;
 
+  /// The real size, in the long run unless the question limits the work.
+  static Scale real(Question question) {
+    WorkloadProfile workload = question.workload();
+    boolean isLimited = question.given().containsKey("workload.overwrites");
+    return new Scale(question, isLimited ? workload : workload.longRun(), question.dataBytes());
+  }
+
   long records() {
     return Math.max(MIN_RECORDS, Math.round(dataBytes / workload.recordBytes()));
   }

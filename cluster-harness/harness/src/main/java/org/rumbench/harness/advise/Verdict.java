@@ -4,17 +4,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.SpaceLadders;
-import org.rumbench.workload.OperationType;
+import org.rumbench.storage.sim.DeviceModel;
 
 /// The answer in words. Forecasts that differ by less than their expected error do not rank designs.
 final class Verdict {
-  private static final double TOLERANCE = 1.2;
+  /// A simulated load was up to this many times its forecast; see `docs/internals/cost-models.md`.
+  static final double LOAD_TOLERANCE = 4.0 / 3;
+
+  /// The error of a forecast amplification.
+  static final double TOLERANCE = 1.2;
+
   /// WiscKey's cost model finds garbage too late, so it forecasts about a fifth too few writes.
   private static final double WISCKEY_WRITE_ERROR = 1.25;
   /// Keeps ratios of nearly zero, such as the file reads of cached data, from ranking designs.
@@ -25,16 +31,22 @@ final class Verdict {
   static List<String> lines(List<Candidate> all, Scale real) {
     WorkloadProfile workload = real.workload();
     List<Candidate> fitting = all.stream().filter(Candidate::fits).toList();
+    Optional<DeviceModel> device = real.question().device();
     List<String> lines = new ArrayList<>();
     if (fitting.isEmpty()) {
       lines.add("Advice: none fits. Raise the limits, or spread the data over more nodes.");
     } else if (fitting.size() == 1) {
       lines.add("Advice: " + names(fitting) + ", the only design that fits.");
       lines.add(price(fitting.getFirst(), fitting));
-    } else if (workload.share(OperationType.SCAN) > workload.getShare() / 100) {
+    } else if (workload.hasScans()) {
       lines.add("Advice: " + names(fitting) + " fit. The I/O of scans is not forecast, so they are not compared; "
           + "compare their throughput on the scale model.");
       fitting.forEach(each -> lines.add(price(each, fitting)));
+    } else if (device.isPresent()) {
+      List<Candidate> alike = highestLoad(fitting, each -> each.demand(workload).on(device.get()), device.get());
+      List<Candidate> best = leastSpace(alike, Candidate::diskBytes);
+      lines.add(onDevice(alike, best));
+      best.stream().map(each -> price(each, fitting)).forEach(lines::add);
     } else {
       List<Candidate> best = leastIo(fitting, workload.getShare(), workload.writeShare(), workload.recordBytes());
       lines.add(best.size() == 1
@@ -46,6 +58,7 @@ final class Verdict {
         lines.add("Least I/O at these amplifications: " + byMix(fitting, workload) + ".");
       }
     }
+    device.flatMap(on -> narrowMiss(all, real, on)).ifPresent(lines::add);
     for (Quantity quantity : Quantity.values()) {
       if (quantity != Quantity.MEMORY && fitting.size() > 1 && fitting.getFirst().forecast().containsKey(quantity)) {
         List<Candidate> best = lowest(fitting, each -> each.value(quantity),
@@ -59,8 +72,9 @@ final class Verdict {
       if (!each.fits()) {
         lines.add(each.design() + " is ruled out: " + String.join("; ", each.obstacles()) + ".");
       } else if (!each.step().isEmpty()) {
-        lines.add(each.design() + " fits the disk only with " + SpaceLadders.arguments(each.design(), each.step())
-            + "; its row has these options.");
+        boolean isForSpace = device.isEmpty() && each.diskBytes() * 2 > real.question().diskBytes();
+        lines.add(each.design() + (isForSpace ? " fits the disk only with " : " fits only with ")
+            + SpaceLadders.arguments(each.design(), each.step()) + "; its row has these options.");
       }
       real.remarks(Engines.named(each.design()), each.step())
           .forEach(remark -> lines.add(each.design() + " " + remark));
@@ -69,8 +83,47 @@ final class Verdict {
       if (each.isCapable() && use > 1 / TOLERANCE && use < TOLERANCE) {
         lines.add(each.design() + " is within 20 % of a limit, so forecast error could change whether it fits.");
       }
+      double load = device.map(on -> each.demand(workload).on(on).highest()).orElse(0.0)
+          * real.question().operationsPerSecond();
+      if (each.isCapable() && use < TOLERANCE && load > 1 / LOAD_TOLERANCE && load < LOAD_TOLERANCE) {
+        lines.add("The rate is within the error of the load that is forecast for " + each.design() + ".");
+      }
     }
     return lines;
+  }
+
+  /// Names the designs that only the rate rules out, although they are as good as the best within the error.
+  private static Optional<String> narrowMiss(List<Candidate> all, Scale real, DeviceModel device) {
+    List<Candidate> withRoom = all.stream().filter(each -> each.hasRoom(real.question())).toList();
+    if (withRoom.stream().noneMatch(Candidate::fits)) {
+      return Optional.empty();
+    }
+    List<Candidate> missed = highestLoad(withRoom, each -> each.demand(real.workload()).on(device), device).stream()
+        .filter(each -> !each.fits()).toList();
+    return missed.isEmpty() ? Optional.empty() : Optional.of("The forecast cannot tell that load from that of "
+        + names(missed) + ", ruled out below. Before you choose, lower the rate or measure with tail-latency.");
+  }
+
+  private static String onDevice(List<Candidate> alike, List<Candidate> best) {
+    if (alike.size() == 1) {
+      return "Advice: " + names(best) + ", which serves the highest load of the designs that fit (forecast).";
+    }
+    return "Advice: " + (best.size() == 1 ? "" : "no difference between ") + names(best) + ". The loads of "
+        + names(alike) + " are equal within the error of the forecast, "
+        + (best.equals(alike) ? "and so is their disk space." : "so the least disk space decides.");
+  }
+
+  /// Those whose load is the highest, within the error of the forecast. `perOperation` is the utilisation at 1 op/s.
+  static <T> List<T> highestLoad(List<T> all, Function<T, Utilisation> perOperation, DeviceModel device) {
+    ToDoubleFunction<T> randomReads = each -> perOperation.apply(each).highest() * (double) device.readIops();
+    double least = all.stream().mapToDouble(randomReads).min().orElseThrow();
+    return all.stream()
+        .filter(each -> randomReads.applyAsDouble(each) <= Math.max(least * LOAD_TOLERANCE, NEGLIGIBLE)).toList();
+  }
+
+  /// Those that need the least disk space, within the error of the forecast.
+  static <T> List<T> leastSpace(List<T> all, ToDoubleFunction<T> diskBytes) {
+    return lowest(all, diskBytes, diskBytes);
   }
 
   private static String price(Candidate chosen, List<Candidate> fitting) {
@@ -116,15 +169,13 @@ final class Verdict {
   }
 
   /// Those that no design beats at its `highCost`, which includes the known error of its model.
-  private static List<Candidate> lowest(
-      List<Candidate> candidates, ToDoubleFunction<Candidate> cost, ToDoubleFunction<Candidate> highCost) {
+  private static <T> List<T> lowest(List<T> candidates, ToDoubleFunction<T> cost, ToDoubleFunction<T> highCost) {
     double least = candidates.stream().mapToDouble(highCost).min().orElseThrow();
     return candidates.stream()
         .filter(each -> cost.applyAsDouble(each) <= Math.max(least * TOLERANCE, NEGLIGIBLE)).toList();
   }
 
   private static String names(List<Candidate> candidates) {
-    return candidates.stream().map(Candidate::design).collect(Collectors.joining(", "))
-        .replaceFirst(", ([^,]*)$", " and $1");
+    return AdviceText.list(candidates.stream().map(Candidate::design).toList());
   }
 }

@@ -128,6 +128,11 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
     return share(OperationType.UPDATE) + share(OperationType.READ_MODIFY_WRITE);
   }
 
+  /// Whether scans are too frequent to be left out of a comparison.
+  boolean hasScans() {
+    return share(OperationType.SCAN) > getShare() / 100;
+  }
+
   boolean hasFixedKeys() {
     return share(OperationType.INSERT) + share(OperationType.DELETE) == 0 && spec.ttlMillis() == 0;
   }
@@ -156,14 +161,14 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
     }
     if (!hasFixedKeys()) {
       caveats.add("The cost models keep the data size constant: an insert counts as an overwrite, and deletes and "
-          + "TTLs are left out. The scale model corrects write and read amplification for that, but not space.");
+          + "TTLs are left out. A scale model corrects write and read amplification for that, but not space.");
     }
     boolean hasLocality = switch (spec.requests().distribution()) {
       case SEQUENTIAL, LATEST, EXPONENTIAL -> true;
       case UNIFORM, YCSB_COMPAT, ZIPFIAN_EXACT, HOTSPOT -> spec.isOrdered();
     };
     if (hasLocality) {
-      caveats.add("The cost models assume random key order and fixed popularity; only the scale model sees this "
+      caveats.add("The cost models assume random key order and fixed popularity; only a scale model sees this "
           + "workload's locality.");
     }
     return caveats;

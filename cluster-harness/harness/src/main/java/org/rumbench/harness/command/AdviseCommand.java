@@ -21,11 +21,14 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Units;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.advise.Advice;
+import org.rumbench.harness.advise.ClusterAdvice;
+import org.rumbench.harness.advise.Deployment;
 import org.rumbench.harness.advise.Expectations;
 import org.rumbench.harness.advise.KeyAdvice;
 import org.rumbench.harness.advise.Question;
 import org.rumbench.harness.advise.TraceFit;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.WorkloadOptions;
@@ -42,7 +45,7 @@ import picocli.CommandLine.Option;
 
 /// `advise`: which design suits a workload at a given size.
 @Command(name = "advise", mixinStandardHelpOptions = true, sortOptions = false,
-    description = "Recommend a design for a workload and data size, from forecasts and a measured scale model.")
+    description = "Recommend a design for a workload and data size, or the nodes of a cluster, from forecasts.")
 final class AdviseCommand implements Callable<Integer> {
   private static final String YCSB = "workload.ycsb.";
   private static final String MIN_DATA = "1MB";
@@ -53,7 +56,7 @@ final class AdviseCommand implements Callable<Integer> {
   private CommandLine.Model.CommandSpec spec;
 
   @Option(names = "--data", paramLabel = "SIZE",
-      description = "Live keys and values per node, replicas included, such as 500GB. Required.")
+      description = "Live keys and values per node, replicas included, such as 500GB.")
   private @Nullable String data;
 
   @Option(names = "--memory", paramLabel = "SIZE",
@@ -62,6 +65,13 @@ final class AdviseCommand implements Callable<Integer> {
 
   @Option(names = "--disk", paramLabel = "SIZE", description = "Disk space per node; default: no limit.")
   private @Nullable String disk;
+
+  @Option(names = "--device", paramLabel = "NAME",
+      description = "Disk of each node, for the load that fills it: gp3 (or cloud), single-queue, nvme, sata or hdd.")
+  private @Nullable String device;
+
+  @Mixin
+  private ServiceOptions service = new ServiceOptions();
 
   @Option(names = "--workload", paramLabel = "SPEC",
       description = "A name in workloads/specs or the path of a YCSB workload file; default: a.")
@@ -85,7 +95,7 @@ final class AdviseCommand implements Callable<Integer> {
   private @Nullable String zipf;
 
   @Option(names = "--rate", paramLabel = "N",
-      description = "Requests per second that a node's engine serves, for IOPS and drive writes per day.")
+      description = "Requests per second that a node's engine serves. With a device, it rules out slower designs.")
   private @Nullable Double rate;
 
   @Option(names = "--compression", paramLabel = "RATIO",
@@ -133,6 +143,10 @@ final class AdviseCommand implements Callable<Integer> {
       print(fromKeys());
       return 0;
     }
+    if (service.data() != null) {
+      print(sized());
+      return 0;
+    }
     Advice advice = new Advice(question(data), modelData == null ? 0 : size("--model-data", modelData, "1kB", MAX_DATA),
         checkData == null ? 0 : size("--check-data", checkData, "1kB", MAX_DATA));
     if (isPlan || !advice.hasCandidates()) {
@@ -174,11 +188,23 @@ final class AdviseCommand implements Callable<Integer> {
     return expectations.isCoveredBy(run) ? 0 : ExperimentRun.FAILED;
   }
 
-  private String fromKeys() throws IOException {
-    for (String option : List.of("--disk", "--rate", "--compression", "--model-data", "--check-data", "--out")) {
+  private void refuseWith(String mode, String... options) {
+    for (String option : options) {
       UserException.require(!spec.commandLine().getParseResult().hasMatchedOption(option),
-          option + " has no effect with --keys; leave one out");
+          option + " has no effect with " + mode + "; leave one out");
     }
+  }
+
+  private String sized() throws IOException {
+    refuseWith(ServiceOptions.DATA, "--data", "--rate", "--model-data", "--check-data", "--out");
+    Question question = question(service.data());
+    return new ClusterAdvice(question, service.service(question.dataBytes(), question.deployment().orElseThrow()))
+        .text(TailCheck.command(question));
+  }
+
+  private String fromKeys() throws IOException {
+    refuseWith("--keys", "--disk", "--device", "--rate", "--compression", "--model-data", "--check-data", "--out",
+        ServiceOptions.DATA);
     if (trace == null || data != null) {
       return KeyAdvice.of(question(data), isPlan);
     }
@@ -190,9 +216,12 @@ final class AdviseCommand implements Callable<Integer> {
 
   private Question question(@Nullable String dataSize) throws IOException {
     if (dataSize == null || memory == null) {
-      throw new UserException("advise needs the size of a node, such as --data 500GB --memory 64GiB");
+      throw new UserException("advise needs the size of a node, such as --data 500GB --memory 64GiB; for a cluster, "
+          + ServiceOptions.DATA + " replaces --data");
     }
-    Map<String, String> given = new TreeMap<>();
+    boolean isCluster = service.data() != null;
+    Map<String, String> given = new TreeMap<>(service.settings());
+    given.compute(DeviceSettings.KEY, (_, _) -> device);
     List<String> notes = List.of();
     Map<String, String> fitted = Map.of();
     if (trace != null) {
@@ -230,7 +259,8 @@ final class AdviseCommand implements Callable<Integer> {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     fitted.forEach(given::putIfAbsent);
     set.forEach((key, text) -> given.put(key.strip(), text.strip()));
-    double dataBytes = size("--data", dataSize, MIN_DATA, MAX_DATA);
+    Optional<Deployment> deployment = Deployment.extract(given, isCluster);
+    double dataBytes = size(isCluster ? ServiceOptions.DATA : "--data", dataSize, MIN_DATA, MAX_DATA);
     double memoryBytes = size("--memory", memory, "1MiB", "64TiB");
     double diskBytes = disk == null ? Double.POSITIVE_INFINITY : size("--disk", disk, "1MB", MAX_DATA);
     Question question = Question.of(dataBytes, memoryBytes, diskBytes, given, notes);
@@ -240,7 +270,7 @@ final class AdviseCommand implements Callable<Integer> {
           BigDecimal.ONE.subtract(new BigDecimal(WorkloadOptions.share(reads))).toPlainString());
       question = Question.of(dataBytes, memoryBytes, diskBytes, given, notes);
     }
-    return question.at(rate == null ? 0 : rate);
+    return question.at(rate == null ? 0 : rate, deployment);
   }
 
   private static Trace open(Path file) {

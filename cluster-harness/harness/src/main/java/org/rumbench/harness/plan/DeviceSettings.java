@@ -33,8 +33,9 @@ public final class DeviceSettings {
 
   private static final Key<String> PRESET_KEY = choice(KEY, NONE,
       List.of(NONE, "nvme", "sata", "hdd", CLOUD, SINGLE_QUEUE),
-      "modelled device of each node, emulated on the real clock; unless they are set, implies 16 threads for reads, "
-          + "and in a simulation " + MemoryBudget.KEY + "=16");
+      "modelled device of each node, emulated on the real clock; gp3 is another name of cloud; unless they are set, "
+          + "implies 16 threads for reads, and in a simulation " + MemoryBudget.KEY + "=16")
+      .withSynonym("gp3", CLOUD);
 
   /// Depth of the token buckets of `cloud`. Other devices imply 0.
   public static final Key<Double> BURST = decimal("device.burstMillis", "1000",

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,6 +41,7 @@ public final class Key<T> {
   Consumer<Configuration> rangeCheck = _ -> {};
   private final Function<String, T> parser;
   private final List<Function<Configuration, @Nullable String>> conditions = new ArrayList<>();
+  private final Map<String, String> synonyms = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private long limit = Long.MAX_VALUE;
 
   private Key(Setting setting, Function<String, T> parser) {
@@ -76,6 +79,12 @@ public final class Key<T> {
 
   public static Key<Boolean> bool(String name, boolean value, String description) {
     return new Key<>(new Setting(name, Kind.BOOLEAN, Boolean.toString(value), List.of(), description), Boolean::valueOf);
+  }
+
+  /// Accepts another name for a choice. Runs record the choice.
+  Key<T> withSynonym(String synonym, String choice) {
+    synonyms.put(synonym, choice);
+    return this;
   }
 
   /// Refuses a greater value as soon as it is given.
@@ -162,7 +171,7 @@ public final class Key<T> {
 
   /// As [Setting#checked], within the limit.
   String checked(String given, String origin) {
-    String text = setting.checked(given, origin);
+    String text = setting.checked(synonyms.getOrDefault(given.strip(), given), origin);
     if (limit < Long.MAX_VALUE && Double.parseDouble(text) > limit) {
       throw new UserException(String.format(Locale.ROOT, "%s: %s is %s, above the limit of %,d; lower it", origin, this,
           setting.kind() == Kind.DECIMAL ? text : String.format(Locale.ROOT, "%,d", Long.parseLong(text)), limit));

@@ -73,7 +73,7 @@ final class DiskLadderView {
   private static StudyView ofLoads(List<CellSummary> summaries, List<CellSummary> measured) {
     List<StudyView.Block> blocks = new ArrayList<>(curves(measured));
     blocks.add(new StudyView.MetricTable("The load that fills the disk, and the common step", summaries, LOAD_COLUMNS));
-    blocks.add(new StudyView.Labels("limited by", each -> loadOf(each).map(load -> load.limit().words).orElse("")));
+    blocks.add(new StudyView.Labels("limited by", each -> loadOf(each).map(load -> load.limit().words()).orElse("")));
     blocks.add(LadderView.steps(measured));
     blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of(
         "Offered rates, which are lower bounds unless a step was overloaded", summaries,
@@ -156,7 +156,7 @@ final class DiskLadderView {
           .map(each -> each.median() == 0 ? "none" : Units.number(each.median())).orElse("unknown");
       if (metric.equals(LOAD) && lowerLimit(summary).isPresent()) {
         value = "at least " + Units.number(lowerLimit(summary).orElseThrow())
-            + loadOf(summary).map(load -> " (" + load.limit().words + ")").orElse("");
+            + loadOf(summary).map(load -> " (" + load.limit().words() + ")").orElse("");
       }
       String asterisk = summary.doubts(metric).isEmpty() ? "" : "*";
       byPoint.computeIfAbsent(summary.pointName(), _ -> new ArrayList<>())

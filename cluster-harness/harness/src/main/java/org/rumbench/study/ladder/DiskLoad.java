@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.rumbench.harness.advise.Limit;
+import org.rumbench.harness.advise.Utilisation;
 import org.rumbench.result.BlockInterval;
 import org.rumbench.result.Phase;
 
@@ -28,21 +30,6 @@ record DiskLoad(Ladder.Step step, double operationsPerSecond, List<Double> block
   /// On a fuller disk, a design keeps more garbage and so writes less.
   static final double MAX_UTILISATION = 0.97;
 
-  enum Limit {
-    REQUESTS("requests"),
-    BYTES("bytes"),
-    /// A device without token buckets has one limit.
-    BUSY_TIME("the disk"),
-    CPU("CPU"),
-    STALLS("stalls");
-
-    final String words;
-
-    Limit(String words) {
-      this.words = words;
-    }
-  }
-
   /// From the common step, which is the longest, or else from the longest that the design sustained.
   static Optional<DiskLoad> of(Ladder ladder, Map<String, Double> observations) {
     return Stream.concat(ladder.steps().stream().filter(step -> step.phase().name().equals(Phase.RUN)),
@@ -52,32 +39,26 @@ record DiskLoad(Ladder.Step step, double operationsPerSecond, List<Double> block
 
   private static Optional<DiskLoad> of(Ladder.Step step, Map<String, Double> observations) {
     String name = step.phase().name();
-    double utilisation = utilisation(name, observations);
-    if (!(utilisation > 0 && utilisation <= MAX_UTILISATION)) {
+    Utilisation used = used(name, observations);
+    if (!(used.highest() > 0 && used.highest() <= MAX_UTILISATION)) {
       return Optional.empty();
     }
     List<Double> blocks = IntStream.range(0, BlockInterval.BLOCKS).boxed()
         .flatMap(block -> Stream.ofNullable(observations.get(BLOCK + block + "." + name)))
         .map(share -> step.rate() / share).toList();
-    return Optional.of(new DiskLoad(step, step.rate() / utilisation, blocks, limit(name, observations)));
+    Limit limit = observations.containsKey(CPU_LIMIT) ? Limit.CPU
+        : observations.containsKey(STALL_LIMIT) ? Limit.STALLS : used.limit();
+    return Optional.of(new DiskLoad(step, used.fillingLoad(step.rate()), blocks, limit));
   }
 
   /// The used fraction of the disk's tighter limit; NaN in runs that did not record it.
   static double utilisation(String step, Map<String, Double> observations) {
-    return Math.max(
-        observations.getOrDefault(IOPS + step, Double.NaN), observations.getOrDefault(BANDWIDTH + step, Double.NaN));
+    return used(step, observations).highest();
   }
 
-  private static Limit limit(String step, Map<String, Double> observations) {
-    if (observations.containsKey(CPU_LIMIT)) {
-      return Limit.CPU;
-    }
-    if (observations.containsKey(STALL_LIMIT)) {
-      return Limit.STALLS;
-    }
-    int order =
-        Double.compare(observations.getOrDefault(IOPS + step, 0.0), observations.getOrDefault(BANDWIDTH + step, 0.0));
-    return order == 0 ? Limit.BUSY_TIME : order > 0 ? Limit.REQUESTS : Limit.BYTES;
+  private static Utilisation used(String step, Map<String, Double> observations) {
+    return Utilisation.ofDisk(
+        observations.getOrDefault(IOPS + step, Double.NaN), observations.getOrDefault(BANDWIDTH + step, Double.NaN));
   }
 
   /// The throughput at which a design saturated before its disk; empty if it filled the disk.

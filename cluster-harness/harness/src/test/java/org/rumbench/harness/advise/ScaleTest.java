@@ -91,7 +91,8 @@ class ScaleTest {
   }
 
   private static List<Candidate> candidates(String design) {
-    return List.of(new Candidate(design, Map.of(), 0, 0, List.of(), true, Map.of(), BackgroundReads.NONE));
+    DiskDemand none = new DiskDemand(List.of());
+    return List.of(new Candidate(design, Map.of(), 0, 0, List.of(), true, Map.of(), BackgroundReads.NONE, none, none));
   }
 
   private static Scale scale(double realBytes, double dataBytes, Map<String, String> given) throws IOException {

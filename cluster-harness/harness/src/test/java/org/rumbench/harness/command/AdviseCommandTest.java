@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `advise` through the command line: its answers, its refusals, and a real scale model with its check.
 class AdviseCommandTest {
   private static final String QUESTION = "advise --plan --value-bytes 200 --reads 80% --data 500GB --memory ";
+  private static final String SMALL_VALUES = "advise --plan --value-bytes 300 --reads 70% ";
 
   @Test
   void rulesBitcaskOutByMemory() {
@@ -123,6 +124,115 @@ class AdviseCommandTest {
     assertThat(column(load, "leveled", 0))
         .isCloseTo(8_000 * column(text, "leveled", 1) + 2_000 * backgroundReads(text, "leveled"), withinPercentage(2));
     assertThat(column(load, "leveled", 2)).isCloseTo(2_000 * 223 * writeAmplification * 86_400 / 2e12, withinPercentage(2));
+  }
+
+  @Test
+  void aDeviceRulesOutWhatCannotServeTheRate() {
+    String text = output(0, SMALL_VALUES + "--data 200GB --memory 64GiB --rate 10000 --device gp3");
+
+    assertThat(text).contains("device    cloud: 3,000 IOPS and 131 MB/s")
+        .containsPattern("bitcask is ruled out: at 10,000 op/s it needs 3,[0-9]{3} IOPS and [0-9.]+ MB/s; "
+            + "limited by requests")
+        .doesNotContainPattern("Advice: [^.]*bitcask");
+  }
+
+  @Test
+  void amongEqualLoadsTheLeastDiskWins() {
+    String question = SMALL_VALUES + "--data 200GB --memory 16GiB";
+
+    assertThat(output(0, question)).contains("Advice: size-tiered");
+    assertThat(output(0, question + " --device cloud")).contains("Advice: leveled.", "the least disk space decides");
+  }
+
+  @Test
+  void aDesignThatMissesTheRateWithinTheErrorIsNamedWithTheAdvice() {
+    assertThat(output(0, SMALL_VALUES + "--data 200GB --memory 64GiB --device gp3 --rate 11500 "
+        + "--set engines=leveled,size-tiered")).contains("cannot tell that load from that of leveled");
+  }
+
+  @Test
+  void nodeCountsThatSpaceDecidesHaveAMarginAndACheck() {
+    assertThat(output(0, "advise --value-bytes 300 --total-data 20TB --memory 16GiB --disk 500GB "
+        + "--set engines=leveled,wisckey --set engine.leveled.levelMultiplier=4"))
+        .contains("are equal within the error", "CPU and network", "run tail-latency");
+  }
+
+  @Test
+  void aLooserStepServesARateThatTheDefaultCannot() {
+    String question = "advise --plan --value-bytes 10000 --reads 0% --data 500GB --memory 64GiB --device gp3 "
+        + "--set engines=bitcask";
+    double load = column(output(0, question).replaceFirst("(?s).*load, op/s", ""), "bitcask", 0);
+
+    assertThat(output(0, question + " --rate " + 1.05 * load))
+        .contains("Advice: bitcask", "bitcask fits only with --set engine.bitcask.mergeDeadFraction=0.55");
+    assertThat(output(0, question + " --rate " + 1.05 * load + " --disk 850GB"))
+        .contains("none fits", "limited by bytes");
+  }
+
+  @Test
+  void aFileOfCalibrateGivesTheDeviceAndIgnoredSettingsAreNamed(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("device.args"), """
+        --set target=simulated
+        --set device=nvme
+        --set device.readIops=200000
+        --set device.syncMicros=40.000
+        """);
+
+    assertThat(output(0, SMALL_VALUES + "--data 1GB --memory 1GiB --set ladder.target=10ms @" + file))
+        .contains("nvme: 200,000 IOPS", "The forecasts ignore device.syncMicros and ladder.target.");
+  }
+
+  @Test
+  @Tag("deep")
+  void sizesAClusterAndPrintsACheckThatPlans() {
+    String text = output(0, SMALL_VALUES + "--total-data 200GB --total-rate 20000 --memory 16GiB --disk 500GB "
+        + "--device gp3 --set ladder.target=10ms");
+    String check = text.substring(text.indexOf("./rumbench run") + "./rumbench ".length()).strip();
+
+    assertThat(text).contains("FORECAST", "30 % of disk space and load free after the loss of one node",
+        "leave out CPU, network").containsPattern("leveled +[0-9]+ +requests").contains("Advice: leveled on ");
+    assertThat(check).contains("tail-latency --device gp3 --value-bytes 300 --reads 0.70 --set ladder.target=10ms");
+    // The model reads more per get than a real node, and that node's 8,571 op/s would overload it.
+    assertThat(check).containsPattern("--data 10463kB --memory 2MiB --set rate.base=[45][0-9]{3} ");
+    output(0, check.replace("tail-latency", "../../workloads/experiments/tail-latency.yaml") + " --plan");
+  }
+
+  @Test
+  @Tag("deep")
+  void aNodeWithLittleMemoryFitsInBothAnswersAndHasASmallCheck() {
+    String node = SMALL_VALUES + "--memory 8GiB --disk 4TB --device gp3 --set engines=leveled ";
+
+    assertThat(output(0, node + "--total-data 20TB --total-rate 5000")).contains("fills over 80 % of the memory")
+        .containsPattern("--data [0-9]{5}kB");
+    assertThat(output(0, node + "--data 1538GB")).contains("leveled fits only with");
+  }
+
+  @Test
+  void refusesAClusterThatIsHalfDescribed() {
+    Map.of("--data 1GB --replicas 3", "write --total-data in place of --data",
+        "--data 1GB --total-data 1GB", "--data has no effect with --total-data",
+        "--total-data 1GB --total-rate 5", "needs the device of a node",
+        "--total-data 1GB --replicas 3 --read-quorum 4", "cluster.readQuorum",
+        "--total-data 1GB --headroom 95%", "at most 90%",
+        "--data 1GB --device gp2", "must be one of")
+        .forEach((arguments, message) ->
+            assertThat(output(2, SMALL_VALUES + "--memory 1GiB " + arguments)).contains(message).hasLineCount(1));
+  }
+
+  /// The expected values are the ledger's in `published/tight-memory` and its `4kb`.
+  @Test
+  void wisckeysGcLooksUpKeysOnDiskWhenTheyDoNotFitInMemory() {
+    String question = "advise --plan --reads 0% --set engines=wisckey --set workload.overwrites=3 "
+        + "--set workload.ageing=0 --device nvme ";
+    String small = output(0, question + "--value-bytes 1000 --data 1GB --memory 20MiB");
+
+    assertThat(backgroundReads(small, "wisckey")).isCloseTo(1.53, withinPercentage(25));
+    assertThat(small).contains("GC lookups");
+    // A simulation of this node in its steady state made 2.6 reads per update.
+    assertThat(backgroundReads(output(0, "advise --plan --value-bytes 300 --reads 10% --data 40MB --memory 2MiB"),
+        "wisckey")).isCloseTo(2.6, withinPercentage(25));
+    assertThat(backgroundReads(output(0, question + "--value-bytes 4000 --data 200MB --memory 4MiB"), "wisckey"))
+        .isLessThan(0.3);
   }
 
   /// The expected values are the ledger's in `production-size` as published with 54d39c80, which had these options.

@@ -78,19 +78,28 @@ public record DeviceModel(
     return isWrite ? writeLatencyNanos : latencyNanos;
   }
 
-  boolean hasBurst() {
+  /// The time of a random read on the idle device.
+  public long loneReadNanos(int pages) {
+    return latencyNanos + (hasBurst() ? (pages - 1) * PAGE_LATENCY_NANOS : serviceNanos(false, pages, false));
+  }
+
+  /// Whether IOPS and bandwidth are separate token buckets.
+  public boolean hasBurst() {
     return burstNanos > 0;
   }
 
-  double pageNanos(boolean isWrite) {
+  /// The time of one page at the bandwidth limit.
+  public double pageNanos(boolean isWrite) {
     return 1e9 * Device.PAGE_BYTES / (isWrite ? writeBytesPerSecond : readBytesPerSecond);
   }
 
-  double requestNanos(boolean isWrite) {
+  /// The time of one request at the IOPS limit.
+  public double requestNanos(boolean isWrite) {
     return 1e9 / (isWrite ? writeIops : readIops);
   }
 
-  long serviceNanos(boolean isWrite, int pages, boolean isAdjacent) {
+  /// For how long a request occupies a device without a burst.
+  public long serviceNanos(boolean isWrite, int pages, boolean isAdjacent) {
     double pageNanos = pageNanos(isWrite);
     double requestNanos = requestNanos(isWrite);
     double baseNanos = Math.max(0, requestNanos - pageNanos);

@@ -1,0 +1,26 @@
+package org.rumbench.harness.advise;
+
+/// What a node runs out of first.
+public enum Limit {
+  REQUESTS("requests"),
+  BYTES("bytes"),
+  /// A device without token buckets has one limit.
+  BUSY_TIME("the disk"),
+  /// WiscKey's garbage collection waits for one read after another, however many the device could serve.
+  GC_LOOKUPS("GC lookups"),
+  CPU("CPU"),
+  STALLS("stalls"),
+  SPACE("space"),
+  MEMORY("memory");
+
+  private final String words;
+
+  Limit(String words) {
+    this.words = words;
+  }
+
+  /// Follows "limited by".
+  public String words() {
+    return words;
+  }
+}

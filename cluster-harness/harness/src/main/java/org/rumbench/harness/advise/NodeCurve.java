@@ -1,0 +1,100 @@
+package org.rumbench.harness.advise;
+
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.DoubleBinaryOperator;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.cost.Costs;
+
+/// What one node needs over the size of its data, for one design at one space step. One owner.
+///
+/// A forecast can fall as the data grow, when a tier has just been compacted. A node grows through the smaller sizes,
+/// so the curve is the running maximum over fixed sizes, and linear between them. It therefore never falls.
+final class NodeCurve {
+  /// The first size, relative to the node's memory or disk. Smaller nodes count as this one.
+  private static final double FIRST_SHARE = 1.0 / 1024;
+  /// Sizes double up to this share, where the memory hardly matters, and then grow by half as much.
+  private static final double COARSE_SHARE = 1.0 / 20;
+  /// The memory of a node beyond a limit of the implementation, such as the size of Bitcask's key directory.
+  private static final double BLOCKED = Double.MAX_VALUE;
+  private static final int BISECTIONS = 6;
+  private static final Utilisation IDLE = new Utilisation(Map.of(Limit.REQUESTS, 0.0));
+
+  /// @param perGet   the utilisation of the device at one get per second
+  /// @param perWrite that at one write per second
+  record Needs(double diskBytes, double memoryBytes, Utilisation perGet, Utilisation perWrite) {
+    Needs combine(Needs other, DoubleBinaryOperator operator) {
+      return new Needs(operator.applyAsDouble(diskBytes, other.diskBytes),
+          operator.applyAsDouble(memoryBytes, other.memoryBytes), perGet.combine(other.perGet, operator),
+          perWrite.combine(other.perWrite, operator));
+    }
+  }
+
+  private final Question question;
+  private final EngineFactory design;
+  private final Map<String, String> step;
+  private final double nodeBytes;
+  private final NavigableMap<Double, Needs> byDataBytes = new TreeMap<>();
+
+  NodeCurve(Question question, EngineFactory design, Map<String, String> step) {
+    this.question = question;
+    this.design = design;
+    this.step = step;
+    this.nodeBytes = Math.min(question.memoryBytes(), question.diskBytes());
+    double firstBytes = FIRST_SHARE * nodeBytes;
+    byDataBytes.put(firstBytes, forecast(firstBytes));
+  }
+
+  Map<String, String> step() {
+    return step;
+  }
+
+  /// Beyond the first size that exceeds the node, that size's needs.
+  Needs at(double dataBytes) {
+    Map.Entry<Double, Needs> last = byDataBytes.lastEntry();
+    while (last.getKey() < dataBytes && last.getValue().diskBytes <= question.diskBytes()
+        && last.getValue().memoryBytes <= question.memoryBytes()) {
+      extend(last.getKey() * (last.getKey() < COARSE_SHARE * nodeBytes ? 2 : Math.sqrt(2)));
+      last = byDataBytes.lastEntry();
+    }
+    Map.Entry<Double, Needs> below =
+        Objects.requireNonNullElse(byDataBytes.floorEntry(dataBytes), byDataBytes.firstEntry());
+    Map.Entry<Double, Needs> above = byDataBytes.higherEntry(below.getKey());
+    if (above == null || dataBytes <= below.getKey()) {
+      return below.getValue();
+    }
+    double share = (dataBytes - below.getKey()) / (above.getKey() - below.getKey());
+    return below.getValue().combine(above.getValue(), (low, high) -> low + share * (high - low));
+  }
+
+  /// Where a design meets an obstacle, it also adds the largest size without it.
+  private void extend(double nextBytes) {
+    Needs next = forecast(nextBytes);
+    double blockedBytes = nextBytes;
+    for (int i = 0; i < BISECTIONS && next.memoryBytes == BLOCKED; i++) {
+      double middleBytes = (byDataBytes.lastKey() + blockedBytes) / 2;
+      Needs middle = forecast(middleBytes);
+      if (middle.memoryBytes == BLOCKED) {
+        blockedBytes = middleBytes;
+      } else {
+        append(middleBytes, middle);
+      }
+    }
+    append(nextBytes, next);
+  }
+
+  private void append(double dataBytes, Needs needs) {
+    byDataBytes.put(dataBytes, needs.combine(byDataBytes.lastEntry().getValue(), Math::max));
+  }
+
+  private Needs forecast(double dataBytes) {
+    Scale real = Scale.real(question.withData(dataBytes));
+    Costs costs = real.costs(design, step);
+    Candidate node = Candidate.of(design, step, real, costs, real.forecast(costs));
+    double memoryBytes = costs.obstacle().isEmpty() ? node.memoryBytes() : BLOCKED;
+    return new Needs(node.diskBytes(), memoryBytes, question.device().map(node.perGet()::on).orElse(IDLE),
+        question.device().map(node.perWrite()::on).orElse(IDLE));
+  }
+}
