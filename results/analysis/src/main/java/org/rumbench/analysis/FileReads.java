@@ -8,6 +8,7 @@ import java.util.function.ToLongFunction;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
+import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerRow;
 import org.rumbench.result.MarkKind;
@@ -55,6 +56,25 @@ public final class FileReads {
         .filter(each -> each.operation().equals(SCAN)).mapToLong(OperationCount::successful).sum();
     return sum(cell, window, row -> row.purpose().equals(SCAN), count).stream()
         .filter(_ -> scans > 0).mapToDouble(sum -> sum / (double) scans).findFirst();
+  }
+
+  /// File reads per scan of one replica, as those of a get are; empty for a cluster that did not count its replicas'
+  /// scans. Only measured phases count them, and a client's scan asks as many replicas in every phase.
+  static OptionalDouble perReplicaScan(Cell cell) {
+    OptionalDouble reads = perScan(cell, LedgerRow::readCalls);
+    if (reads.isEmpty() || cell.comparable(Layer.CLUSTER).isEmpty()) {
+      return reads;
+    }
+    List<Phase> counted = cell.phases().stream().filter(phase -> replicaScans(phase) > 0).toList();
+    double atReplicas = counted.stream().mapToLong(FileReads::replicaScans).sum();
+    double atClients = counted.stream().flatMap(phase -> phase.operations().stream())
+        .filter(each -> each.operation().equals(SCAN)).mapToLong(OperationCount::successful).sum();
+    return atClients == 0 ? OptionalDouble.empty() : OptionalDouble.of(reads.getAsDouble() * atClients / atReplicas);
+  }
+
+  private static long replicaScans(Phase phase) {
+    return phase.latencies().stream().filter(each -> each.operation().equals(Phase.REPLICA_SCAN))
+        .mapToLong(LatencySummary::count).sum();
   }
 
   /// Bytes read to reorganise data per byte that clients wrote, over the same window; empty without any write, and for

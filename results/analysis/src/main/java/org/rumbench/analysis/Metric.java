@@ -306,10 +306,10 @@ public final class Metric {
   /// 95th percentile of the response of updates, where designs took turns.
   public static final Metric WRITE_P95 =
       percentile("write-p95", "Update response p95", OperationGroup.WRITES, PairedStatistic.P95);
-  /// [#FILE_READS], or without gets [#SCAN_FILE_READS], so that workloads of both kinds share a chart.
+  /// [#FILE_READS], or without gets those of a scan at one replica, so that workloads of both kinds share a chart.
   public static final Metric REQUEST_FILE_READS = core("request-file-reads", MetricFamily.REQUEST_READS,
-      "Read amplification, engine: file reads per get, or else per scan", "per read", LOWER, COUNT,
-      cell -> FILE_READS.of(cell).isPresent() ? FILE_READS.of(cell) : SCAN_FILE_READS.of(cell));
+      "Read amplification, engine: file reads per get, or else per scan, at one replica", "per read", LOWER, COUNT,
+      cell -> FILE_READS.of(cell).isPresent() ? FILE_READS.of(cell) : FileReads.perReplicaScan(cell));
   /// 99th percentile of the time from the actual start of a read to its end.
   public static final Metric READ_SERVICE_P99 = core("read-service-p99", MetricFamily.SERVICE_TAIL,
       "Read service p99", "ms", LOWER, LATENCY, Phase.RUN,

@@ -89,6 +89,14 @@ class AgeingTest {
   }
 
   @Test
+  void besideGetsAScanCountsOneReplica() throws IOException {
+    Cell cell = run("leveled", Map.of("workload.spec", "e", "target", "simulated"));
+
+    assertThat(Metric.SCAN_FILE_READS.of(cell).orElseThrow() / Metric.REQUEST_FILE_READS.of(cell).orElseThrow())
+        .as("the read quorum").isBetween(1.9, 2.2);
+  }
+
+  @Test
   void aShortAgeingSettlesNothing() throws IOException {
     Cell cell = run("leveled", Map.of("workload.spec", "b", "workload.ageing", "2"));
 
