@@ -90,7 +90,8 @@ class AgeingTest {
 
   @Test
   void besideGetsAScanCountsOneReplica() throws IOException {
-    Cell cell = run("leveled", Map.of("workload.spec", "e", "target", "simulated"));
+    Cell cell = run("leveled",
+        Map.of("workload.spec", "e", "cluster.nodes", "3", "cluster.replicas", "3", "cluster.readQuorum", "2"));
 
     assertThat(Metric.SCAN_FILE_READS.of(cell).orElseThrow() / Metric.REQUEST_FILE_READS.of(cell).orElseThrow())
         .as("the read quorum").isBetween(1.9, 2.2);
