@@ -35,7 +35,7 @@ final class PageClaims {
         RankingClaim.parse(line).counterExamples(requireNonNull(run)).forEach(pair -> faults.add(line + ": " + pair));
       }
     }
-    DECIMAL.matcher(unquoted.replaceAll("`[^`]*`", "")).results()
+    DECIMAL.matcher(unquoted.replaceAll("(?s)```.*?```|`[^`]*`", "")).results()
         .forEach(found -> faults.add("a number without a source: " + found.group()));
   }
 

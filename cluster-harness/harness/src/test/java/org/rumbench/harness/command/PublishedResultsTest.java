@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -165,9 +166,12 @@ class PublishedResultsTest {
     });
   }
 
+  /// The quickstart supports no claim: it is sample output, which keeps its marks.
   @Test
   void noHeadlineQuotesAValueWithAWarning() {
-    RUNS.forEach((name, run) -> {
+    Map<String, StoredRun> claiming = new TreeMap<>(RUNS);
+    claiming.remove("quickstart");
+    claiming.forEach((name, run) -> {
       String answer = RunAnswer.of(run.record(), Studies.views(run)).sentence();
       List<String> finding = WhatIf.of(run.record()).map(WhatIf::finding).orElse(List.of());
       assertThat(answer).as(name).isNotEmpty();
@@ -270,9 +274,19 @@ class PublishedResultsTest {
     return PageClaims.of(page, Files.readString(HOME.published().resolve("claims.txt")));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"docs/results.md", "README.md"})
-  void aChangedNumberOrAReversedClaimIsFound(String name) throws IOException {
+  @Test
+  void theReadmeHasTheQuickstartsAnswerWithItsMarks() throws IOException {
+    Path page = CHECKOUT.resolve("README.md");
+    String screen = RunText.firstScreen(requireNonNull(RUNS.get("quickstart"))).replaceAll("(?m) +$", "").strip();
+
+    assertGenerated(page, Files.readString(page)
+        .replaceFirst("(?s)```text\n.*?```", Matcher.quoteReplacement("```text\n" + screen + "\n```")));
+    assertThat(page).content().contains(screen);
+  }
+
+  @Test
+  void aChangedNumberOrAReversedClaimIsFound() throws IOException {
+    String name = "docs/results.md";
     String text = new PageClaims(Files.readString(CHECKOUT.resolve(name)), claimsOn(name), RUNS).filled();
     String changed = text.replaceFirst("\\| (\\d\\.\\d+) \\|", "| 1$1 |");
     String reversed = text.replaceFirst("fewer writes", "more writes");
