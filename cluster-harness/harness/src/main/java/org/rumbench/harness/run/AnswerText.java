@@ -53,12 +53,12 @@ final class AnswerText {
     return text.isEmpty() ? "" : text + RunText.wrap(caption, RunText.TABLE_COLUMNS);
   }
 
-  /// Brief points that all have every column share one table.
+  /// Brief points share one table, unless none of them has every column.
   private static String byPoint(AnswerTable table, boolean isBrief) {
     Collection<List<Row>> points = table.rows().stream()
         .collect(Collectors.groupingBy(Row::point, LinkedHashMap::new, Collectors.toList())).values();
-    if (isBrief && points.size() > 1 && points.stream().map(rows -> indexes(table, rows)).distinct().count() == 1) {
-      List<Integer> indexes = indexes(table, table.rows());
+    List<Integer> indexes = indexes(table, table.rows());
+    if (isBrief && points.size() > 1 && points.stream().anyMatch(rows -> indexes(table, rows).equals(indexes))) {
       List<List<String>> lines = new ArrayList<>();
       addHeadings(lines, table, indexes, true);
       for (List<Row> rows : points) {
