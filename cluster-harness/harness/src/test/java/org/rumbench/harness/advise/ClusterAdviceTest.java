@@ -47,7 +47,7 @@ class ClusterAdviceTest {
 
   private static void checkGrowth(Question node, EngineFactory design, SplittableRandom random, String source) {
     DesignSizing sizing = new DesignSizing(node, design);
-    Service service = new Service(1e10, 100, node.deployment().orElseThrow(), random.nextDouble(0.1, 0.4));
+    Service service = new Service(5e10, 100, node.deployment().orElseThrow(), random.nextDouble(0.1, 0.4));
     int nodes = 0;
     for (int step = 0; step < 200; step++) {
       double growth = random.nextDouble(1, 1.12);
