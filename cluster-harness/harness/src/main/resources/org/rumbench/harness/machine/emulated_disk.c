@@ -44,16 +44,21 @@ typedef struct {
   long dilation; // How many times slower than the machine's its time passes.
 } Model;
 
-// A file with buffered writes that are not on the disk yet: issued_bytes <= due_bytes <= accepted_bytes.
+// A write-back request: when it completes, and how many bytes of its file are written then.
+typedef struct {
+  long free_at, written_bytes;
+} Slot;
+
+// A file whose buffered writes are not all on the disk: written_bytes <= issued_bytes <= due_bytes <= accepted_bytes.
 typedef struct File {
   struct File *next;
   ino_t inode;
   long serial;
-  long accepted_bytes, due_bytes, issued_bytes;
+  long accepted_bytes, due_bytes, issued_bytes, written_bytes;
   long seeks; // Writes that were not adjacent to the one before, each of which takes a request of its own.
   long due_at, written_at;
-  long requests;
-  long slot_free_at[]; // One for each write-back request that may be in flight.
+  long requests, completions;
+  Slot slots[]; // One for each write-back request that may be in flight.
 } File;
 
 // The lock guards all but the directory and the counters.
@@ -180,7 +185,18 @@ static void forget(File **link) {
 }
 
 static long next_write_at(const File *file) {
-  return MAX(file->due_at, file->slot_free_at[file->requests % model.write_back_depth]);
+  return MAX(file->due_at, file->slots[file->requests % model.write_back_depth].free_at);
+}
+
+// The oldest request of a file that is in flight; NULL if it has none.
+static const Slot *oldest_request(const File *file) {
+  return file->completions < file->requests ? &file->slots[file->completions % model.write_back_depth] : NULL;
+}
+
+static void reap(File *file, long until) {
+  for (const Slot *slot; (slot = oldest_request(file)) && slot->free_at <= until; file->completions++) {
+    file->written_bytes = slot->written_bytes;
+  }
 }
 
 // The file whose write-back request is next; NULL if none is due.
@@ -200,13 +216,15 @@ static void write_back(Disk *disk, long until) {
     long request_bytes = file->seeks > 1 ? MAX(PAGE_BYTES, extent_bytes - extent_bytes % PAGE_BYTES) : extent_bytes;
     long bytes = MIN(MIN(REQUEST_BYTES, request_bytes), file->due_bytes - file->issued_bytes);
     long end = submit(disk, WRITE, next_write_at(file), bytes);
-    file->slot_free_at[file->requests++ % model.write_back_depth] = end;
-    file->written_at = MAX(file->written_at, end);
+    reap(file, until);
     file->issued_bytes += bytes;
+    file->slots[file->requests++ % model.write_back_depth] = (Slot) {end, file->issued_bytes};
+    file->written_at = MAX(file->written_at, end);
     file->seeks -= file->seeks > 0;
   }
   for (File **link = &disk->files; *link;) {
-    if ((*link)->issued_bytes == (*link)->accepted_bytes && (*link)->written_at <= until) forget(link);
+    reap(*link, until);
+    if ((*link)->written_bytes == (*link)->accepted_bytes) forget(link);
     else link = &(*link)->next;
   }
 }
@@ -216,15 +234,25 @@ static void make_due(File *file, long due_bytes, long at) {
   file->due_bytes = due_bytes;
 }
 
+// Pages stay dirty while they are in flight.
 static long dirty_bytes(Disk *disk) {
   long bytes = 0;
-  for (File *file = disk->files; file; file = file->next) bytes += file->accepted_bytes - file->issued_bytes;
+  for (File *file = disk->files; file; file = file->next) bytes += file->accepted_bytes - file->written_bytes;
   return bytes;
 }
 
-// Waits for a file's next write-back request. It releases the lock meanwhile, so any file may be gone afterwards.
-static void await_write_back(Disk *disk, const File *file) {
-  long at = next_write_at(file);
+// When the next write-back request completes; 0 if none is in flight.
+static long next_completion_at(Disk *disk) {
+  long at = 0;
+  for (File *file = disk->files; file; file = file->next) {
+    const Slot *slot = oldest_request(file);
+    if (slot && (!at || slot->free_at < at)) at = slot->free_at;
+  }
+  return at;
+}
+
+// Lets write-back go on until then. It releases the lock meanwhile, so any file may be gone afterwards.
+static void await_write_back(Disk *disk, long at) {
   pthread_mutex_unlock(&disk->lock);
   sleep_until(at);
   pthread_mutex_lock(&disk->lock);
@@ -251,7 +279,7 @@ static void write_buffered(Disk *disk, ino_t inode, long bytes, bool is_seek) {
   write_back(disk, at);
   File **link = find(disk, inode);
   if (!*link) {
-    *link = calloc(1, sizeof(File) + model.write_back_depth * sizeof(long));
+    *link = calloc(1, sizeof(File) + model.write_back_depth * sizeof(Slot));
     if (!*link) abort();
     (*link)->inode = inode;
     (*link)->serial = ++disk->serials;
@@ -262,10 +290,11 @@ static void write_buffered(Disk *disk, ino_t inode, long bytes, bool is_seek) {
   make_due(file, file->accepted_bytes - (file->accepted_bytes - file->due_bytes) % model.write_back_bytes, at);
   write_back(disk, at);
   while (dirty_bytes(disk) > model.dirty_limit_bytes) {
-    if (!next_writer(disk)) {
+    long completion_at = next_completion_at(disk);
+    if (!completion_at) {
       for (File *each = disk->files; each; each = each->next) make_due(each, each->accepted_bytes, now());
     }
-    await_write_back(disk, next_writer(disk));
+    await_write_back(disk, completion_at);
   }
   pthread_mutex_unlock(&disk->lock);
 }
@@ -283,7 +312,7 @@ static int sync_file(Disk *disk, ino_t inode) {
     make_due(file, target_bytes, start);
     write_back(disk, start);
     while ((file = *find(disk, inode)) && file->serial == serial && file->issued_bytes < target_bytes) {
-      await_write_back(disk, file);
+      await_write_back(disk, next_write_at(file));
     }
     written_at = file && file->serial == serial ? file->written_at : now();
   }

@@ -104,7 +104,7 @@ class EmulatedDiskTest {
     RunRecord run = run(Map.of("engines", "bitcask", "max.mix", "update=1", "engine.bitcask.segmentBytes", "1g",
         "device.writeBytesPerSecond", "1000000", "device.dirtyShare", "0"));
 
-    // Beyond two seconds' worth, 1 MiB may be dirty or in flight.
+    // Beyond two seconds' worth, 256 KiB may be dirty or in flight.
     assertThat(Metric.MAX_THROUGHPUT.of(run.cells().getFirst()).orElseThrow()).isBetween(1.0, 210.0);
   }
 
