@@ -42,7 +42,7 @@ public final class TailModel {
     if (service.operationsPerSecond() > 0) {
       double utilisation = cluster.perOperation().highest() * service.operationsPerSecond();
       double load = load(question, cluster, dataBytes, budgetMib, (double) readQuorum / nodes);
-      rate = " --set rate.base=" + Math.max(1, Math.round(utilisation * load)) + " --set ladder.steps=common";
+      rate = " --set rate.base=" + Math.max(1, Math.round(utilisation * load));
     }
     return String.format(Locale.ROOT,
         " --engines %s --nodes %d --replicas %d --read-quorum %d --write-quorum %d --data %dkB --memory %dMiB",

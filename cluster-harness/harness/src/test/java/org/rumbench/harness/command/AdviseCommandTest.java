@@ -193,7 +193,7 @@ class AdviseCommandTest {
         "leave out CPU, network").containsPattern("leveled +[0-9]+ +requests").contains("Advice: leveled on ");
     assertThat(check).contains("tail-latency --device gp3 --value-bytes 300 --reads 0.70 --set ladder.target=10ms");
     // The model reads more per get than a real node, and that node's 8,571 op/s would overload it.
-    assertThat(check).containsPattern("--data 10463kB --memory 2MiB --set rate.base=[45][0-9]{3} ");
+    assertThat(check).containsPattern("--data 10463kB --memory 2MiB --set rate.base=[45][0-9]{3}$");
     output(0, check.replace("tail-latency", "../../workloads/experiments/tail-latency.yaml") + " --plan");
   }
 
