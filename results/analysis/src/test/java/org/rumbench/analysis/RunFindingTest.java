@@ -89,6 +89,8 @@ class RunFindingTest {
     assertThat(answer(designs, key, Map.of("leveled", "tiered"), null).sentence())
         .startsWith("Against tiered, the write amplification of leveled is higher").doesNotContain("bitcask");
     assertThat(answer(designs, key, Map.of(), null).sentence())
+        .startsWith("Write amplification: bitcask is best at every point.");
+    assertThat(answer(List.of("leveled"), key, Map.of(), null).sentence())
         .startsWith("With value bytes 4,000 instead of value bytes 100, write amplification is ");
     assertThat(answer(designs, Goal.POINT, Map.of(), null).sentence())
         .startsWith("Write amplification is lowest for bitcask with 100, 1000 and 4000; with 100, best first: ");
