@@ -143,7 +143,8 @@ class PagesTest {
     }
     words.replaceAll(word -> switch (word) {
       case "RUN", "BASE", "CANDIDATE" -> run;
-      case "DIR" -> directory.resolve("figures").toString();
+      case "sizes" -> verb.equals("report") ? run : directory.resolve(word).toString();
+      case "DIR", "figures" -> directory.resolve("figures").toString();
       case "SITE" -> directory.resolve("site").toString();
       case "FILE.zip" -> directory.resolve("run.zip").toString();
       case "NAME", "FILE.yaml" -> "quickstart";

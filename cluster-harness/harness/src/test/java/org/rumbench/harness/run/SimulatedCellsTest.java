@@ -59,7 +59,8 @@ final class SimulatedCellsTest {
   @Test
   void aSharedJvmGivesTheResultsOfSeparateOnes() throws IOException, InterruptedException {
     assertThat(run("shared", Map.of(), "never")).as("%s", terminal).isZero();
-    assertThat(terminal.toString(StandardCharsets.UTF_8)).contains("concurrently").doesNotContain("runs again");
+    assertThat(terminal.toString(StandardCharsets.UTF_8)).containsPattern("simulated ones \\d+ at a time")
+        .doesNotContain("runs again");
     assertThat(run("separate", Map.of("jvm.shared", "false"), "never")).isZero();
 
     for (String file : new String[] {RunStore.SUMMARY_FILE, RunStore.TIMELINE_FILE, RunStore.EVENTS_FILE}) {
