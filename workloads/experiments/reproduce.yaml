@@ -4,11 +4,12 @@ question: Does Rumbench reproduce published results?
 description: >
   Each point repeats the set-up of a paper, a formula or another tool, scaled down where its note says so. Checks judge
   only counts, over a fixed number of operations during which writes wait for compaction, so a busy machine hardly
-  changes them. Timings in this report mean nothing. Write amplification includes the WAL unless stated.
+  changes them. Write amplification includes the WAL unless stated.
   Points that overwrite the data less than three times, as their source does, have the warning UNSETTLED.
 designs: [leveled, size-tiered, universal, bitcask, wisckey, rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]
 optional: [rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
+timings: false
 settings:
   target: engine
   floor: false
