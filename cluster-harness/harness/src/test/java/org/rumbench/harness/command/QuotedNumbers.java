@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.CheckRow;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.SourceKind;
 import org.rumbench.result.StoredRun;
 
 /// The numbers that a `{SOURCE}` of [PageClaims] stands for.
@@ -25,6 +28,7 @@ import org.rumbench.result.StoredRun;
 /// - `POINT METRIC DESIGN` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two.
 /// - `row POINT METRIC` is a table cell for each of the four main designs; `rough` has two digits, not three.
 /// - `throughput METRIC POINT` is that of `leveled`, and its ratios to RocksDB's binding and to `db_bench`.
+/// - `checks KIND` counts the checks of a [SourceKind]: passed, missed and with a warning.
 /// - `setup` is whether the run is measured or simulated, and its commit.
 /// - `machine` is the machine. All runs must share it, and have one repeat.
 ///
@@ -33,7 +37,7 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
   private static final List<String> DESIGNS = List.of("leveled", "size-tiered", "bitcask", "wisckey");
 
   static boolean isOneNumber(String source) {
-    return !source.matches("(row|rough|throughput|machine|setup)( .*)?");
+    return !source.matches("(row|rough|throughput|checks|machine|setup)( .*)?");
   }
 
   String of(String source) {
@@ -42,6 +46,7 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
       case "row" -> row(words[1], quoted.metric(words[2]), 3);
       case "rough" -> row(words[1], quoted.metric(words[2]), 2);
       case "throughput" -> throughput(quoted.metric(words[1]), words[2]);
+      case "checks" -> checks(SourceKind.valueOf(words[1]));
       case "machine" -> machine();
       case "setup" -> setup();
       default -> number(source.split(" / ", 2));
@@ -89,6 +94,13 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
       }
       return each.doubts(metric).contains(MarkKind.OVER_BUDGET) ? "over budget" : rounded(median(metric, each), digits);
     }));
+  }
+
+  private String checks(SourceKind kind) {
+    List<CheckRow> all = CheckRow.of(run()).stream().filter(row -> row.expectation().kind() == kind).toList();
+    List<CheckRow> counted = all.stream().filter(row -> row.remark().isEmpty()).toList();
+    long passed = counted.stream().filter(row -> row.verdict() == CheckRow.Verdict.REPRODUCED).count();
+    return cells(LongStream.of(passed, counted.size() - passed, all.size() - counted.size()).mapToObj(Long::toString));
   }
 
   private String setup() {
