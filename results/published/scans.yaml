@@ -1,6 +1,6 @@
 name: scans
 question: Does WiscKey's prefetch change the order of scans?
-designs: [leveled, wisckey]
+designs: [leveled, size-tiered, wisckey]
 answer: {metrics: [max-throughput], compare: designs}
 settings:
   target: simulated
@@ -13,6 +13,7 @@ settings:
   max: {seconds: 6}
 phases: [max]
 points:
-  one-client: {settings: {max.inFlight: 1}}
+  # One client needs longer for a cycle of flushes and compactions.
+  one-client: {settings: {max.inFlight: 1, max.seconds: 360}}
   64-clients: {settings: {max.inFlight: 64}}
 figures: [max-throughput]
