@@ -1,5 +1,7 @@
 package org.rumbench.harness.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -30,6 +32,7 @@ class ReferenceTest extends ReferenceSections {
     CommandLine root = RumbenchCommand.commandLine();
     paragraph("## Commands");
     root.getSubcommands().values().forEach(this::command);
+    assertThat(page).as("two examples in one command").doesNotContainPattern("Example: .*Example: ");
     paragraph("## Exit codes");
     table("Code", "Meaning");
     root.getCommandSpec().usageMessage().exitCodeList().forEach((code, meaning) -> row(code, escaped(meaning)));
@@ -57,7 +60,7 @@ class ReferenceTest extends ReferenceSections {
       arguments.forEach((name, each) ->
           row(code(name) + (each.required() ? " (required)" : ""), help(each.description())));
     }
-    for (String part : String.join("\n", spec.usageMessage().footer()).split("\n\n", -1)) {
+    for (String part : String.join("\n", spec.usageMessage().footer()).split("\n\n|\n(?=Example: )", -1)) {
       // An indented list would run together in a paragraph.
       paragraph(part.contains("\n  ") ? "```text\n" + part.strip() + "\n```"
           : help(new String[] {part}).replaceFirst("^Example: (.*)", "Example: <code>$1</code>"));
