@@ -74,7 +74,8 @@ final class PageClaims {
     for (int i = 0; i < texts.length; i++) {
       pattern.append(Stream.of(texts[i].split(" ", -1)).map(Pattern::quote).collect(Collectors.joining(space)));
       if (i < sources.size()) {
-        pattern.append(QuotedNumbers.isOneNumber(sources.get(i)) ? "(\\d(?:[\\d,.]*\\d)?)" : "(.+)");
+        // Cells end before the closing bar of their row.
+        pattern.append(QuotedNumbers.isOneNumber(sources.get(i)) ? "(\\d(?:[\\d,.]*\\d)?)" : "(.*[^|\\s])");
       }
     }
     return Pattern.compile(pattern.toString());

@@ -16,6 +16,7 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,8 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.AnswerTable;
+import org.rumbench.analysis.CheckRow;
 import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
@@ -152,6 +155,43 @@ class PublishedResultsTest {
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
   }
 
+  @ParameterizedTest
+  @CsvSource({"tail-latency, bytes", "tail-latency/1kb, requests"})
+  void eachTableOfTailsNamesTheLimitOfAllItsDesigns(String name, String limit) {
+    assertThat(matches("(?m)^\\S+ +\\d.*  (bytes|requests|CPU|stalls)  ", shown(name))).hasSize(8).containsOnly(limit);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"size-tiered", "wisckey"})
+  void theRateLimitHardlyHelpsWhenSmallRecordsUseNearlyAllIops(String design) {
+    QuotedRun run = new QuotedRun(requireNonNull(RUNS.get("tail-latency/1kb")));
+    ToDoubleFunction<String> tailAt =
+        point -> run.summary(point, design).estimate(run.metric("read-p99"), "own90").orElseThrow().median();
+
+    assertThat(tailAt.applyAsDouble("limited") / tailAt.applyAsDouble("default")).isBetween(0.8, 1.25);
+  }
+
+  /// The page has these numbers in words.
+  @Test
+  void theMissesOfReproduceAreAsThePageSays() {
+    List<CheckRow> rows = CheckRow.of(requireNonNull(RUNS.get("reproduce")).record());
+    List<CheckRow> missed = rows.stream().filter(row -> row.verdict() == CheckRow.Verdict.NOT_REPRODUCED).toList();
+    List<CheckRow> counted = missed.stream().filter(row -> row.remark().isEmpty()).toList();
+
+    assertThat(missed).hasSize(counted.size() + 2);
+    assertThat(rows).filteredOn(row -> row.expectation().source().endsWith("blind")).hasSize(8).containsAll(counted);
+    assertThat(counted).allSatisfy(row -> {
+      assertThat(row.expectation().source()).startsWith("Dong et al.");
+      assertThat(numberIn(row.difference())).isBetween(100.0 / 5, 100.0 / 3);
+    });
+    assertThat(counted).filteredOn(row -> !row.name().contains("seek"))
+        .allSatisfy(row -> assertThat(numberIn(row.baseline())).isGreaterThan(numberIn(row.ours())));
+  }
+
+  private static double numberIn(String text) {
+    return Double.parseDouble(matches("(-?\\d[\\d.]*)", text).getFirst());
+  }
+
   @Test
   void atEachPointOnlyOneValueIsCalledBest() {
     RUNS.forEach((name, run) -> {
@@ -268,6 +308,7 @@ class PublishedResultsTest {
     assertGenerated(page, claims.filled());
     assertThat(claims.faults()).isEmpty();
     assertThat(text).doesNotContain("<!--");
+    assertThat(claims.filled().lines()).filteredOn(line -> line.startsWith("|")).allMatch(row -> row.endsWith("|"));
   }
 
   private static String claimsOn(String page) throws IOException {

@@ -29,15 +29,17 @@ import org.rumbench.result.StoredRun;
 /// - `row POINT METRIC` is a table cell for each of the four main designs; `rough` has two digits, not three.
 /// - `throughput METRIC POINT` is that of `leveled`, and its ratios to RocksDB's binding and to `db_bench`.
 /// - `checks KIND` counts the checks of a [SourceKind]: passed, missed and with a warning.
+/// - `rate POINT` is the rate that every design is offered in the phase `run`.
+/// - `data` is the size of the data, with its unit.
 /// - `setup` is whether the run is measured or simulated, and its commit.
-/// - `machine` is the machine. All runs must share it, and have one repeat.
+/// - `machine` is the machine. All measured runs must share it, and all runs must have one repeat.
 ///
 /// A warning that affects a number is added to `falseClaims`. [QuotedRun] says how points and variants are named.
 record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String> falseClaims) {
   private static final List<String> DESIGNS = List.of("leveled", "size-tiered", "bitcask", "wisckey");
 
   static boolean isOneNumber(String source) {
-    return !source.matches("(row|rough|throughput|checks|machine|setup)( .*)?");
+    return !source.matches("(row|rough|throughput|checks|data|machine|setup)( .*)?");
   }
 
   String of(String source) {
@@ -47,6 +49,8 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
       case "rough" -> row(words[1], quoted.metric(words[2]), 2);
       case "throughput" -> throughput(quoted.metric(words[1]), words[2]);
       case "checks" -> checks(SourceKind.valueOf(words[1]));
+      case "rate" -> rate(words[1]);
+      case "data" -> data();
       case "machine" -> machine();
       case "setup" -> setup();
       default -> number(source.split(" / ", 2));
@@ -103,15 +107,35 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     return cells(LongStream.of(passed, counted.size() - passed, all.size() - counted.size()).mapToObj(Long::toString));
   }
 
+  private String rate(String point) {
+    List<Double> rates = run().experiment().designs().stream()
+        .map(design -> quoted.summary(point, design).shown().phase("run").orElseThrow().targetOperationsPerSecond())
+        .distinct()
+        .toList();
+    assertThat(rates).as("rates of %s at %s", run().id(), point).hasSize(1);
+    return rounded(rates.getFirst(), 3);
+  }
+
+  private String data() {
+    long megabytes = Long.parseLong(run().provenance().configuration().get("workload.dataBytes")) / 1_000_000;
+    return megabytes % 1000 == 0 ? megabytes / 1000 + " GB" : megabytes + " MB";
+  }
+
   private String setup() {
-    boolean isSimulated = run().cells().stream().anyMatch(Cell::isSimulated);
-    return cells(Stream.of(isSimulated ? "simulated" : "measured", "%.8s".formatted(run().provenance().commit())));
+    String kind = isSimulated(run()) ? "simulated" : "measured";
+    return cells(Stream.of(kind, "%.8s".formatted(run().provenance().commit())));
+  }
+
+  private static boolean isSimulated(RunRecord run) {
+    return run.cells().stream().anyMatch(Cell::isSimulated);
   }
 
   private String machine() {
     String machine = machineOf(run().provenance());
     runs.forEach((name, each) -> {
-      assertThat(machineOf(each.record().provenance())).as("machine of %s", name).isEqualTo(machine);
+      if (!isSimulated(each.record())) {
+        assertThat(machineOf(each.record().provenance())).as("machine of %s", name).isEqualTo(machine);
+      }
       assertThat(each.record().cells()).extracting(Cell::repeat).as("repeats of %s", name).containsOnly(1);
     });
     return machine;
