@@ -82,7 +82,8 @@ public final class ClientOperation extends InFlight implements Runnable {
   /// Whether a scan has found less than it wants, and there may be more.
   boolean isMoreWanted;
   DottedVersions found = DottedVersions.NONE;
-  private final PageWriter page = new PageWriter();
+  /// What a scan has found; null until its first page arrives.
+  private @Nullable PageWriter page;
   private final PageReader records = new PageReader();
   private final UnsafeBuffer resumeKey = new UnsafeBuffer(new byte[0]);
 
@@ -302,12 +303,29 @@ public final class ClientOperation extends InFlight implements Runnable {
 
   /// Records that a scan found.
   public int recordCount() {
-    return page.recordCount();
+    return page == null ? 0 : page.recordCount();
   }
 
   /// A reader of the records that a scan found, starting with the first; one reader at a time.
   public PageReader records() {
-    return records.wrap(page.buffer(), 0, page.lengthBytes());
+    return page == null ? records.wrap(resumeKey, 0, 0) : records.wrap(page.buffer(), 0, page.lengthBytes());
+  }
+
+  /// Discards the records that a scan found, and leaves their buffer to the client's other scans. Otherwise each
+  /// operation keeps a buffer for its longest scan. Call it on the client's loop, after the operation has ended.
+  public void releaseRecords() {
+    if (page != null && client != null) {
+      records.wrap(resumeKey, 0, 0);
+      client.sparePages.addLast(page.clear());
+      page = null;
+    }
+  }
+
+  private PageWriter page() {
+    if (page == null) {
+      page = client == null || client.sparePages.isEmpty() ? new PageWriter() : client.sparePages.removeLast();
+    }
+    return page;
   }
 
   boolean isWrite() {
@@ -337,7 +355,9 @@ public final class ClientOperation extends InFlight implements Runnable {
     text = "";
     result.clear();
     found = DottedVersions.NONE;
-    page.clear();
+    if (page != null) {
+      page.clear();
+    }
   }
 
   /// Takes all that a get has found of a key, and the value that it comes to.
@@ -360,7 +380,7 @@ public final class ClientOperation extends InFlight implements Runnable {
   /// Adds a page to a scan's result; where keys can have siblings, with what `resolver` makes of them. Returns false if
   /// its bytes are not valid records.
   boolean add(ClientPage message, VersionMode mode, Resolver resolver) {
-    int wanted = count - page.recordCount();
+    int wanted = count - recordCount();
     int inPage = 0;
     int lastOffset = 0;
     int lastLength = 0;
@@ -378,10 +398,10 @@ public final class ClientOperation extends InFlight implements Runnable {
       return false;
     }
     if (!mode.hasSiblings()) {
-      page.addAll(message.records, inPage);
+      page().addAll(message.records, inPage);
     }
     // A page that is full may be followed by others, if some of its keys came to deletions.
-    isMoreWanted = page.recordCount() < count && (message.hasMore || inPage == wanted);
+    isMoreWanted = recordCount() < count && (message.hasMore || inPage == wanted);
     if (isMoreWanted) {
       // The smallest key after the last one is that key with a zero byte appended.
       byte[] next = new byte[lastLength + 1];
@@ -401,7 +421,7 @@ public final class ClientOperation extends InFlight implements Runnable {
     }
     Sibling chosen = resolver.resolve(state.siblings());
     if (!chosen.isDelete()) {
-      page.add(
+      page().add(
           RecordState.VALUE, chosen.version(), records.buffer(), records.keyOffset(), records.keyLength(),
           chosen.value(), 0, chosen.value().capacity());
     }

@@ -1,5 +1,6 @@
 package org.rumbench.cluster.client;
 
+import java.util.ArrayDeque;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.cluster.ClusterConfig;
@@ -14,6 +15,7 @@ import org.rumbench.cluster.message.ClientScan;
 import org.rumbench.cluster.message.ClientWrite;
 import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.message.PageWriter;
 import org.rumbench.cluster.message.QuorumCode;
 import org.rumbench.cluster.net.Network;
 import org.rumbench.cluster.topology.Layout;
@@ -42,6 +44,8 @@ import org.rumbench.runtime.RandomStream;
 public final class ClusterClient implements AutoCloseable {
   private static final long SLACK_NANOS = 100_000_000;
 
+  /// The buffers that scans have released.
+  final ArrayDeque<PageWriter> sparePages = new ArrayDeque<>();
   private final ClusterConfig config;
   private final Topology topology;
   private final Environment environment;

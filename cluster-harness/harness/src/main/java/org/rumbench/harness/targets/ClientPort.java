@@ -142,6 +142,7 @@ public final class ClientPort implements KeyValueTarget {
               records.valueOffset(), records.valueLength());
         }
       }
+      ended.releaseRecords();
       stamp(LatencyCause.UNATTRIBUTED);
       if (isOnDriverLoop) {
         completeHere();
