@@ -41,6 +41,11 @@ public final class StudyPlanning implements PlanExtension {
   }
 
   @Override
+  public boolean needsTracing(Configuration settings) {
+    return Studies.all().stream().anyMatch(study -> study.needsTracing(settings));
+  }
+
+  @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
     Studies.all().forEach(study -> study.check(settings, phases));
   }

@@ -14,6 +14,8 @@ public final class ThreadTimeline {
   static final int CAPACITY = 1 << 17;
   static final int SMALL_CAPACITY = 1 << 13;
   private static final int BLOCK = 64;
+  /// The ring is split into arrays of this length. As one array of just over 1 MiB, it would take two regions of G1.
+  private static final int CHUNK = SMALL_CAPACITY;
   /// Readers skip the oldest entries, which the writer may be replacing.
   private static final int SKIPPED = 64 * BLOCK;
   /// States are the ordinals of [LatencyCause] and the two idle states below.
@@ -29,7 +31,7 @@ public final class ThreadTimeline {
   private final Tracer tracer;
   private final int capacity;
   private final long originNanos;
-  private final long[] entries;
+  private final long[][] entries;
   private final long[] blockTotals;
   private final long[] totals = new long[STATES];
   /// The writer's release publishes entries and block totals to a reader's acquire.
@@ -43,17 +45,21 @@ public final class ThreadTimeline {
   private long cpuNanos;
   private long cpuReadNanos;
 
-  /// `capacity` is a power of two.
+  /// `capacity` is a power of two, and at least [#SMALL_CAPACITY].
   ThreadTimeline(Tracer tracer, int capacity) {
     this.tracer = tracer;
     this.capacity = capacity;
-    this.entries = new long[capacity];
+    this.entries = new long[capacity / CHUNK][CHUNK];
     this.blockTotals = new long[capacity / BLOCK * STATES];
     originNanos = tracer.nanos();
     sinceNanos = originNanos;
     cpuReadNanos = originNanos - CPU_CHECK_NANOS;
     fileCall.isOfRequest = true;
     append(originNanos, IDLE);
+  }
+
+  static long heapBytes(int capacity) {
+    return (long) Long.BYTES * (capacity + capacity / BLOCK * STATES);
   }
 
   /// An engine call begins on this thread; returns the time.
@@ -162,7 +168,8 @@ public final class ThreadTimeline {
     if (index % BLOCK == 0) {
       System.arraycopy(totals, 0, blockTotals, totalsOffset(index), STATES);
     }
-    entries[(int) (index & (capacity - 1))] = ((nanos - originNanos) << STATE_BITS) | next;
+    int place = (int) (index & (capacity - 1));
+    entries[place / CHUNK][place % CHUNK] = ((nanos - originNanos) << STATE_BITS) | next;
     state = next;
     sinceNanos = nanos;
     count.setRelease(index + 1);
@@ -229,11 +236,16 @@ public final class ThreadTimeline {
   }
 
   private long nanosAt(long index) {
-    return originNanos + (entries[(int) (index & (capacity - 1))] >> STATE_BITS);
+    return originNanos + (entryAt(index) >> STATE_BITS);
   }
 
   private int stateAt(long index) {
-    return (int) (entries[(int) (index & (capacity - 1))] & ((1 << STATE_BITS) - 1));
+    return (int) (entryAt(index) & ((1 << STATE_BITS) - 1));
+  }
+
+  private long entryAt(long index) {
+    int place = (int) (index & (capacity - 1));
+    return entries[place / CHUNK][place % CHUNK];
   }
 
   private int totalsOffset(long index) {

@@ -38,6 +38,13 @@ public final class TraceEndpoint {
     this.writer = loop;
   }
 
+  /// The heap that the timelines of a node take at most: those of its lanes, its loop, its device and its stalls.
+  public static long timelineBytes(long lanes, boolean isSimulated) {
+    long busyLanes = isSimulated ? lanes : Math.min(lanes, BUSY_LANES);
+    return (busyLanes + 3) * ThreadTimeline.heapBytes(ThreadTimeline.CAPACITY)
+        + (lanes - busyLanes) * ThreadTimeline.heapBytes(ThreadTimeline.SMALL_CAPACITY);
+  }
+
   /// Whether new requests are traced.
   public boolean isEnabled() {
     return tracer.isEnabled();

@@ -49,6 +49,11 @@ public final class Concurrency {
       } else if (THREADS.isOn(settings) && settings.target().isBare() && point.isOpen(key)) {
         // The threads share the bound of an open loop, as they share its rate.
         point.derive(Rule.THREADS, key, Math.ceilDiv(inFlight(settings, phase), THREADS.in(settings)));
+      } else if (!phase.isClosed(settings) && settings.target().hasOwnNodes()) {
+        long bound = Math.max(RequestMemory.openLoopBound(settings, phases), mostInFlight(settings, phases));
+        if (bound < inFlight(settings, phase)) {
+          point.derive(Rule.LARGE_REQUESTS, key, bound);
+        }
       }
     }
     if (!settings.target().isBare()) {

@@ -62,6 +62,11 @@ public interface PlanExtension {
     return false;
   }
 
+  /// Whether one of its studies traces requests.
+  default boolean needsTracing(Configuration settings) {
+    return false;
+  }
+
   /// The missing module that an unknown setting belongs to, if any.
   default Optional<String> missingModule(String key) {
     return Optional.empty();

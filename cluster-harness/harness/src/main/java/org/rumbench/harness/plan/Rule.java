@@ -29,6 +29,7 @@ enum Rule {
   THREADS("follows from --threads, or from the workload's threadcount"),
   COUNTED_CONCURRENCY("concurrent writes share fsyncs or blocks, so bytes are counted at the concurrency asked for"),
   QUEUE_DEPTH("enough threads and requests in flight to keep a disk busy"),
+  LARGE_REQUESTS("fewer large requests in flight, so that the heap holds them under overload"),
   SEPARATE_NODES("faults, membership changes and processes need separate threads for each node"),
   EXTERNAL_TARGET("as the external store has it"),
   JVM_MEMORY("grows with the records");
