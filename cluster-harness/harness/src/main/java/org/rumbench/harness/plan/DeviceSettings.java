@@ -43,13 +43,21 @@ public final class DeviceSettings {
           + "0 gives the model and latencies of single-queue")
       .within(0, 3_600_000).onlyIf(DeviceSettings::isCloud, "device is not cloud");
 
+  private static final String FILE_DEPTH = "device.writeBackDepth";
+  /// The limit with which Linux's write-back throttle starts (`block/blk-wbt.c`).
+  private static final int LINUX_DEPTH = 16;
+  /// The bound on write-back for all files of a device.
+  public static final Key<Long> TOTAL_DEPTH = count("device.totalWriteBackDepth", 0,
+      "write-back requests in flight per device; 0: no bound; with direct reads " + LINUX_DEPTH + " unless it or "
+          + FILE_DEPTH + " is set").within(0, 4096).with(Key.Trait.SWITCH);
+
   /// What `calibrate` fits to a single queue. Its earlier files have these keys, `cloud` and no burst.
   private static final Set<String> CALIBRATED = Set.of("device.readBytesPerSecond", "device.writeBytesPerSecond",
       "device.readIops", "device.writeIops", "device.latencyMicros", "device.syncMicros");
 
   /// That storage starts write-back after every 128 KiB, and waits for none.
   private static final Map<String, String> WRITE_BACK_OF_DIRECT_READS =
-      Map.of("device.writeBackBytes", "131072", "device.writeBackDepth", "4096");
+      Map.of("device.writeBackBytes", "131072", FILE_DEPTH, "4096");
 
   /// The bounds keep a simulation within its limit of virtual time.
   private static final List<Key<?>> OF_DEVICE = List.of(
@@ -71,9 +79,10 @@ public final class DeviceSettings {
       count("device.writeBackBytes", 262144,
           "dirty bytes of a file at which its write-back starts; with direct reads 131072 unless set")
           .within(4096, 1 << 30),
-      count("device.writeBackDepth", 2,
+      count(FILE_DEPTH, 2,
           "write-back requests, of up to 256 KiB each, in flight per file; with direct reads 4096 unless set")
           .within(1, 4096),
+      TOTAL_DEPTH,
       decimal("device.dirtyShare", "0.5",
           "fraction of the page cache that may be dirty before writers wait").within(0, 1),
       count("cpu.cores", 4, "cores of a simulated node that has a device").within(1, 1024),
@@ -116,6 +125,11 @@ public final class DeviceSettings {
     return plan.cells().stream().map(PlannedCell::configuration).anyMatch(each -> isCloud(each) && BURST.isOn(each));
   }
 
+  /// Whether any cell bounds the write-back of a whole device.
+  static boolean hasTotalDepth(ExperimentPlan plan) {
+    return plan.cells().stream().map(PlannedCell::configuration).anyMatch(each -> isOn(each) && TOTAL_DEPTH.isOn(each));
+  }
+
   /// The preset that the device follows: `cloud` without a burst is `single-queue`.
   public static String name(Configuration settings) {
     return isCloud(settings) && !BURST.isOn(settings) ? SINGLE_QUEUE : PRESET_KEY.in(settings);
@@ -138,8 +152,9 @@ public final class DeviceSettings {
         ? null
         : new HostModel(model(settings), settings.text("device.order").equals("reads-first"),
             cacheBytes, settings.booleanOf("device.directReads"),
-            settings.longOf("device.writeBackBytes"), settings.intOf("device.writeBackDepth"),
-            settings.doubleOf("device.dirtyShare"), settings.intOf("cpu.cores"), settings.doubleOf("cpu.nanosPerByte"));
+            settings.longOf("device.writeBackBytes"), settings.intOf(FILE_DEPTH),
+            settings.doubleOf("device.dirtyShare"), settings.intOf("cpu.cores"), settings.doubleOf("cpu.nanosPerByte"),
+            TOTAL_DEPTH.in(settings).intValue());
   }
 
   /// A setting in microseconds, as nanoseconds.
@@ -180,6 +195,9 @@ public final class DeviceSettings {
         .forEach((key, value) -> implied.put(key, value.toString()));
     if (given.booleanOf("device.directReads") || Emulation.isOn(given)) {
       implied.putAll(WRITE_BACK_OF_DIRECT_READS);
+      if (!point.isSet(FILE_DEPTH)) {
+        implied.put(TOTAL_DEPTH.name(), Integer.toString(LINUX_DEPTH));
+      }
     }
     point.derive(Rule.DEVICE, implied);
     if (Emulation.isOn(given)) {

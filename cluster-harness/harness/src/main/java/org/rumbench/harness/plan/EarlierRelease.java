@@ -53,6 +53,9 @@ record EarlierRelease(Map<String, String> recorded) {
     if (DeviceSettings.hasBurst(plan)) {
       earlier.put(DeviceSettings.BURST.name(), "0"); // In its release, `cloud` was a single queue.
     }
+    if (DeviceSettings.hasTotalDepth(plan)) {
+      earlier.put(DeviceSettings.TOTAL_DEPTH.name(), "0"); // Its release bounded write-back only per file.
+    }
     if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(MethodKeys.COUNTED_IN_FLIGHT::isOn)) {
       earlier.put(MethodKeys.COUNTED_IN_FLIGHT.name(), "0");
     }

@@ -38,6 +38,12 @@ public final class ExplicitKeys {
     } else {
       keys.remove(DeviceSettings.BURST.name());
     }
+    // So does a bound on the write-back of the whole device.
+    if (DeviceSettings.hasTotalDepth(plan)) {
+      keys.add(DeviceSettings.TOTAL_DEPTH.name());
+    } else {
+      keys.remove(DeviceSettings.TOTAL_DEPTH.name());
+    }
     Concurrency.correctExplicit(keys, plan);
     // With these off, a run does not differ from one of an earlier release.
     RunInputs.LATER_SWITCHES.stream().filter(key -> !key.in(plan.base()) && !file.sweep().containsKey(key.name()))

@@ -17,7 +17,8 @@ final class Assumptions {
   private static final String DIRECT = "device.directReads";
   private static final List<String> NUMBERS = List.of("device.readBytesPerSecond", "device.writeBytesPerSecond",
       "device.readIops", "device.writeIops", "device.latencyMicros", "device.writeLatencyMicros", "device.syncMicros",
-      "device.writeBackBytes", "device.writeBackDepth", "device.dirtyShare", "memory.budgetMiB", "cluster.storageThreads",
+      "device.writeBackBytes", "device.writeBackDepth", DeviceSettings.TOTAL_DEPTH.name(), "device.dirtyShare",
+      "memory.budgetMiB", "cluster.storageThreads",
       "cluster.backgroundThreads", "cpu.cores", "cpu.nanosPerByte", "cpu.taskMicros", "link.latencyMicros",
       "link.jitterMicros", "link.slowShare", "link.slowMillis");
 

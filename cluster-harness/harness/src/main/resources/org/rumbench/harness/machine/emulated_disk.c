@@ -40,7 +40,7 @@ enum Counter {
 
 typedef struct {
   long bytes_per_second[2], iops[2], latency_nanos[2]; // By Direction.
-  long sync_nanos, burst_nanos, write_back_bytes, write_back_depth, dirty_limit_bytes;
+  long sync_nanos, burst_nanos, write_back_bytes, write_back_depth, total_write_back_depth, dirty_limit_bytes;
   long dilation; // How many times slower than the machine's its time passes.
 } Model;
 
@@ -58,6 +58,7 @@ typedef struct File {
   long seeks; // Writes that were not adjacent to the one before, each of which takes a request of its own.
   long due_at, written_at;
   long requests, completions;
+  long turn; // The disk's count of write-back requests after the latest of this file.
   Slot slots[]; // One for each write-back request that may be in flight.
 } File;
 
@@ -67,6 +68,7 @@ typedef struct {
   pthread_mutex_t lock;
   long head_free_at, iops_empty_at, bandwidth_empty_at;
   long serials;
+  long requests, *slots_free_at; // One slot for each write-back request that all files together may have in flight.
   File *files;
   _Atomic long counters[COUNTERS];
 } Disk;
@@ -87,11 +89,12 @@ static _Atomic bool is_timed = true;
 
 __attribute__((constructor)) static void configure(void) {
   const char *text = getenv("RUMBENCH_DISK_MODEL");
-  if (!text || sscanf(text, "%ld %ld %ld %ld %ld %ld %ld %ld %ld %ld %ld %ld",
+  if (!text || sscanf(text, "%ld %ld %ld %ld %ld %ld %ld %ld %ld %ld %ld %ld %ld",
       &model.bytes_per_second[READ], &model.bytes_per_second[WRITE], &model.iops[READ], &model.iops[WRITE],
       &model.latency_nanos[READ], &model.latency_nanos[WRITE], &model.sync_nanos, &model.burst_nanos,
-      &model.write_back_bytes, &model.write_back_depth, &model.dirty_limit_bytes, &model.dilation) != 12) {
-    fputs("emulated disk: RUMBENCH_DISK_MODEL needs 12 numbers\n", stderr);
+      &model.write_back_bytes, &model.write_back_depth, &model.total_write_back_depth, &model.dirty_limit_bytes,
+      &model.dilation) != 13) {
+    fputs("emulated disk: RUMBENCH_DISK_MODEL needs 13 numbers\n", stderr);
     _exit(2);
   }
   for (; disk_count < MAX_DISKS; disk_count++) {
@@ -99,6 +102,8 @@ __attribute__((constructor)) static void configure(void) {
     snprintf(name, sizeof name, "RUMBENCH_DISK_%d", disk_count);
     if (!getenv(name)) return;
     disks[disk_count].directory = strdup(getenv(name));
+    disks[disk_count].slots_free_at = calloc(MAX(1, model.total_write_back_depth), sizeof(long));
+    if (!disks[disk_count].slots_free_at) abort();
     pthread_mutex_init(&disks[disk_count].lock, NULL);
   }
 }
@@ -184,8 +189,20 @@ static void forget(File **link) {
   free(file);
 }
 
-static long next_write_at(const File *file) {
-  return MAX(file->due_at, file->slots[file->requests % model.write_back_depth].free_at);
+// When the disk accepts its next write-back request.
+static long next_slot_at(const Disk *disk) {
+  return model.total_write_back_depth ? disk->slots_free_at[disk->requests % model.total_write_back_depth] : 0;
+}
+
+static long next_write_at(const Disk *disk, const File *file) {
+  long ready_at = MAX(file->due_at, file->slots[file->requests % model.write_back_depth].free_at);
+  return MAX(ready_at, next_slot_at(disk));
+}
+
+// Files that wait for the same slot of the disk take turns.
+static bool precedes(const Disk *disk, const File *file, const File *other) {
+  long lead = next_write_at(disk, other) - next_write_at(disk, file);
+  return lead > 0 || (lead == 0 && model.total_write_back_depth && file->turn < other->turn);
 }
 
 // The oldest request of a file that is in flight; NULL if it has none.
@@ -204,21 +221,23 @@ static File *next_writer(Disk *disk) {
   File *first = NULL;
   for (File *file = disk->files; file; file = file->next) {
     bool is_due = file->issued_bytes < file->due_bytes;
-    if (is_due && (!first || next_write_at(file) < next_write_at(first))) first = file;
+    if (is_due && (!first || precedes(disk, file, first))) first = file;
   }
   return first;
 }
 
 // Write-back has no thread: each call first issues the requests that have become ready, at their own times.
 static void write_back(Disk *disk, long until) {
-  for (File *file; (file = next_writer(disk)) && next_write_at(file) <= until;) {
+  for (File *file; (file = next_writer(disk)) && next_write_at(disk, file) <= until;) {
     long extent_bytes = (file->accepted_bytes - file->issued_bytes) / MAX(1, file->seeks);
     long request_bytes = file->seeks > 1 ? MAX(PAGE_BYTES, extent_bytes - extent_bytes % PAGE_BYTES) : extent_bytes;
     long bytes = MIN(MIN(REQUEST_BYTES, request_bytes), file->due_bytes - file->issued_bytes);
-    long end = submit(disk, WRITE, next_write_at(file), bytes);
+    long end = submit(disk, WRITE, next_write_at(disk, file), bytes);
     reap(file, until);
     file->issued_bytes += bytes;
     file->slots[file->requests++ % model.write_back_depth] = (Slot) {end, file->issued_bytes};
+    if (model.total_write_back_depth) disk->slots_free_at[disk->requests % model.total_write_back_depth] = end;
+    file->turn = ++disk->requests;
     file->written_at = MAX(file->written_at, end);
     file->seeks -= file->seeks > 0;
   }
@@ -294,7 +313,7 @@ static void write_buffered(Disk *disk, ino_t inode, long bytes, bool is_seek) {
     if (!completion_at) {
       for (File *each = disk->files; each; each = each->next) make_due(each, each->accepted_bytes, now());
     }
-    await_write_back(disk, completion_at);
+    await_write_back(disk, completion_at ? completion_at : next_slot_at(disk));
   }
   pthread_mutex_unlock(&disk->lock);
 }
@@ -312,7 +331,7 @@ static int sync_file(Disk *disk, ino_t inode) {
     make_due(file, target_bytes, start);
     write_back(disk, start);
     while ((file = *find(disk, inode)) && file->serial == serial && file->issued_bytes < target_bytes) {
-      await_write_back(disk, next_write_at(file));
+      await_write_back(disk, next_write_at(disk, file));
     }
     written_at = file && file->serial == serial ? file->written_at : now();
   }

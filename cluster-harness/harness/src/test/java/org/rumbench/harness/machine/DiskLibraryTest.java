@@ -13,6 +13,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.storage.sim.DeviceModel;
@@ -47,13 +48,45 @@ class DiskLibraryTest {
           printf("%%ld", rumbench_disk_counter(0, %d));
         }
         """.formatted(EmulatedDisks.Counter.READ_BYTES.ordinal()));
-    String program = directory.resolve("reader").toString();
-    assertThat(new ProcessBuilder("cc", "-O2", "-fPIC", "-U_FORTIFY_SOURCE", "-D_FORTIFY_SOURCE=2", "-o", program,
-        source.toString()).inheritIO().start().waitFor()).isZero();
-    ProcessBuilder reader = new ProcessBuilder(program, data.toString());
+    ProcessBuilder reader = new ProcessBuilder(compiled(source), data.toString());
     DiskLibrary.preload(reader, HostModel.of(DeviceModel.GP3, 1 << 20), 1, List.of(directory));
 
     assertThat(reader.start().getInputStream()).hasContent("8192");
+  }
+
+  /// The program writes 16 requests to each of two files, and prints the bytes in flight. No request ends in an hour.
+  @ParameterizedTest
+  @CsvSource({"0, 32", "5, 5"})
+  @Tag("deep")
+  @EnabledIf("hasCompiler")
+  void itBoundsTheWriteBackOfAllFilesTogether(int totalDepth, int requests, @TempDir Path directory) throws Exception {
+    Path source = Files.writeString(directory.resolve("writer.c"), """
+        #include <fcntl.h>
+        #include <stdio.h>
+        #include <unistd.h>
+        long rumbench_disk_counter(int disk, int counter) __attribute__((weak));
+        int main(int count, char **arguments) {
+          static char bytes[16 << 18];
+          for (int i = 1; i < count; i++) {
+            if (write(open(arguments[i], O_CREAT | O_WRONLY, 0600), bytes, sizeof bytes) < 0) return 1;
+          }
+          printf("%%ld", rumbench_disk_counter(0, %d));
+        }
+        """.formatted(EmulatedDisks.Counter.WRITTEN_BYTES.ordinal()));
+    ProcessBuilder writer =
+        new ProcessBuilder(compiled(source), directory.resolve("a").toString(), directory.resolve("b").toString());
+    DeviceModel slow = new DeviceModel(DeviceModel.Cost.LINEAR, 50, 50, 1000, 1000, 0, 0);
+    HostModel host = new HostModel(slow, false, 1 << 30, true, 128 << 10, 4096, 0.5, 4, 0, totalDepth);
+    DiskLibrary.preload(writer, host, 1, List.of(directory));
+
+    assertThat(writer.start().getInputStream()).hasContent(Integer.toString(requests << 18));
+  }
+
+  private static String compiled(Path source) throws Exception {
+    String program = source.resolveSibling("program").toString();
+    assertThat(new ProcessBuilder("cc", "-O2", "-fPIC", "-U_FORTIFY_SOURCE", "-D_FORTIFY_SOURCE=2", "-o", program,
+        source.toString()).inheritIO().start().waitFor()).isZero();
+    return program;
   }
 
   static boolean hasCompiler() {

@@ -158,6 +158,30 @@ class RunInputsTest {
     assertThat(ExplicitKeys.of(fresh.plan(), fresh.given())).contains(burst);
   }
 
+  @Test
+  void aRunFromBeforeTheBoundOnADevicesWriteBackKeepsItsModelWhichDiffersFromANewRuns() throws IOException {
+    String depth = DeviceSettings.TOTAL_DEPTH.name();
+    PlannedRun fresh =
+        planned(SMALL + "settings: {device: cloud, device.directReads: true}", Map.of("target", "simulated"));
+    Map<String, String> recorded = new TreeMap<>(fresh.plan().base().texts());
+    recorded.remove(depth);
+    PlannedRun old = stored(fresh).plan(recorded, Map.of(), null);
+
+    assertThat(Plans.values(fresh.plan(), depth)).containsOnly("16");
+    assertThat(Plans.values(old.plan(), depth)).containsOnly("0");
+    assertThat(Plans.values(old.plan(), "device.writeBackDepth")).containsOnly("4096");
+    assertThat(ExplicitKeys.of(old.plan(), old.given())).doesNotContain(depth);
+    assertThat(ExplicitKeys.of(fresh.plan(), fresh.given())).contains(depth);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"device.directReads: false", "device.directReads: true, device.writeBackDepth: 2"})
+  void onlyTheDefaultWriteBackOfDirectReadsIsBoundedPerDevice(String settings) throws IOException {
+    PlannedRun run = planned(SMALL + "settings: {device: cloud, " + settings + "}", Map.of("target", "simulated"));
+
+    assertThat(Plans.values(run.plan(), DeviceSettings.TOTAL_DEPTH.name())).containsOnly("0");
+  }
+
   private static DeviceModel device(PlannedRun run) {
     return DeviceSettings.model(run.plan().cells().getFirst().configuration());
   }

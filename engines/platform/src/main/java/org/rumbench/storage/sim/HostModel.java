@@ -11,14 +11,23 @@ package org.rumbench.storage.sim;
 /// @param dirtyShare      fraction of the page cache that may be dirty before writers wait
 /// @param cores           CPU cores, 1 or more
 /// @param cpuNanosPerByte CPU time per byte that background work reads or writes
+/// @param totalWriteBackDepth write requests in flight for all files together; 0 for no bound
 public record HostModel(
     DeviceModel device, boolean isReadsFirst, long cacheBytes, boolean isDirectReads, long writeBackBytes,
-    int writeBackDepth, double dirtyShare, int cores, double cpuNanosPerByte) {
+    int writeBackDepth, double dirtyShare, int cores, double cpuNanosPerByte, int totalWriteBackDepth) {
   /// Checks the bounds without which it could not make progress.
   public HostModel {
-    if (writeBackBytes < Device.PAGE_BYTES || writeBackDepth < 1 || cores < 1) {
+    if (writeBackBytes < Device.PAGE_BYTES || writeBackDepth < 1 || totalWriteBackDepth < 0 || cores < 1) {
       throw new IllegalArgumentException("a host needs a core, and write-back of at least one page and one request");
     }
+  }
+
+  /// A machine that bounds write-back only per file.
+  public HostModel(
+      DeviceModel device, boolean isReadsFirst, long cacheBytes, boolean isDirectReads, long writeBackBytes,
+      int writeBackDepth, double dirtyShare, int cores, double cpuNanosPerByte) {
+    this(device, isReadsFirst, cacheBytes, isDirectReads, writeBackBytes, writeBackDepth, dirtyShare, cores,
+        cpuNanosPerByte, 0);
   }
 
   /// A machine with default write-back and CPU.

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.storage.IoPurpose;
@@ -24,6 +25,8 @@ public final class SimPageCache {
   private final Device device;
   private final Set<Inode> files = new LinkedHashSet<>();
   private final Set<Inode> dirtyFiles = new LinkedHashSet<>();
+  /// The files that wait for a write-back request of the device, which they get in turn.
+  private final SequencedSet<Inode> writers = new LinkedHashSet<>();
   /// Each page with the request that brought it, for which a second reader must wait too.
   private final LinkedHashMap<Long, Device.Request> clean = new LinkedHashMap<>(16, 0.75f, true);
   private final ArrayDeque<Runnable> throttled = new ArrayDeque<>();
@@ -32,6 +35,8 @@ public final class SimPageCache {
   private long dirtyPages;
   private long throttledAppends;
   private int fileIds;
+  private int writesInFlight;
+  private boolean isPowerCut;
 
   SimPageCache(HostModel model, Device device) {
     this.model = model;
@@ -200,25 +205,40 @@ public final class SimPageCache {
 
   private void writeBack(Inode file, long dueBytes) {
     file.dueBytes = Math.max(file.dueBytes, dueBytes);
-    while (!file.isRemoved && file.issuedBytes < file.dueBytes && file.writesInFlight < model.writeBackDepth()) {
-      long firstPage = file.issuedBytes / PAGE_BYTES;
-      long endBytes = Math.min(file.dueBytes, (firstPage + MAX_REQUEST_PAGES) * PAGE_BYTES);
-      int pages = (int) (Inode.pagesOf(endBytes) - firstPage);
-      file.issuedBytes = endBytes;
-      file.writesInFlight++;
-      if (listener != null) {
-        listener.onWritten(file.id, firstPage, pages, file.purpose);
+    writers.add(file);
+    while (hasFreeSlot() && !writers.isEmpty()) {
+      Inode next = writers.removeFirst();
+      if (!next.isRemoved && next.issuedBytes < next.dueBytes && next.writesInFlight < model.writeBackDepth()) {
+        issue(next);
+        writers.add(next);
       }
-      Device.Request request = device.write(file.id, firstPage, pages, file.purpose);
-      request.onDone(() -> {
-        file.writesInFlight--;
-        update(file, Math.clamp(endBytes, file.writtenBytes, file.issuedBytes), file.lengthBytes);
-        keep(file, firstPage, Math.min(firstPage + pages, file.cleanPages()), request);
-        evict();
-        writeBack(file, file.dueBytes);
-        onProgress(file);
-      });
     }
+  }
+
+  private boolean hasFreeSlot() {
+    return model.totalWriteBackDepth() == 0 || writesInFlight < model.totalWriteBackDepth() || isPowerCut;
+  }
+
+  private void issue(Inode file) {
+    long firstPage = file.issuedBytes / PAGE_BYTES;
+    long endBytes = Math.min(file.dueBytes, (firstPage + MAX_REQUEST_PAGES) * PAGE_BYTES);
+    int pages = (int) (Inode.pagesOf(endBytes) - firstPage);
+    file.issuedBytes = endBytes;
+    file.writesInFlight++;
+    writesInFlight++;
+    if (listener != null) {
+      listener.onWritten(file.id, firstPage, pages, file.purpose);
+    }
+    Device.Request request = device.write(file.id, firstPage, pages, file.purpose);
+    request.onDone(() -> {
+      file.writesInFlight--;
+      writesInFlight--;
+      update(file, Math.clamp(endBytes, file.writtenBytes, file.issuedBytes), file.lengthBytes);
+      keep(file, firstPage, Math.min(firstPage + pages, file.cleanPages()), request);
+      evict();
+      writeBack(file, file.dueBytes);
+      onProgress(file);
+    });
   }
 
   private void onProgress(Inode file) {
@@ -255,8 +275,10 @@ public final class SimPageCache {
 
   /// Empties the queue and the cache. Whatever is still in the files counts as written.
   void powerCut() {
+    isPowerCut = true;
     writeBackAll();
     device.abortAll();
+    isPowerCut = false;
     drop();
   }
 }
