@@ -6,11 +6,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SimBatch {
   private final UnsafeBuffer bytes;
   private final int[] frameEnds;
+  private final boolean isLent;
 
-  /// Owns its arguments.
-  SimBatch(UnsafeBuffer bytes, int[] frameEnds) {
+  /// Owns its arguments. `isLent` if the bytes are in a connection's former buffer, which another may use afterwards.
+  SimBatch(UnsafeBuffer bytes, int[] frameEnds, boolean isLent) {
     this.bytes = bytes;
     this.frameEnds = frameEnds;
+    this.isLent = isLent;
+  }
+
+  boolean isLent() {
+    return isLent;
   }
 
   UnsafeBuffer bytes() {

@@ -38,7 +38,9 @@ final class SimDisk {
     this.owner = owner;
     this.powerCuts = runtime.entropy().child("disks").child(owner).stream("power-cuts");
     this.io = host == null ? null : new DeviceIo(runtime, host);
-    this.medium = io == null ? new MemoryMedium(model, this::charge, this::trace) : new MemoryMedium(io, this::trace);
+    this.medium = io == null
+        ? MemoryMedium.sparse(model, this::charge, this::trace)
+        : new MemoryMedium(io, this::trace);
     this.disk = new CrashStorage(medium::open);
     if (host != null) {
       runtime.setCores(owner, host.cores());

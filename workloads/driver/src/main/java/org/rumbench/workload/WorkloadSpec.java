@@ -207,6 +207,15 @@ public record WorkloadSpec(
     return replay == null ? shape.reachedCompressibility() : replay.reachedCompressibility(shape.compressibility());
   }
 
+  /// The same operations with values that are zeros after the header of each field.
+  public WorkloadSpec withZeroValues() {
+    RecordShape zeros = new RecordShape(shape.fieldCount(), shape.fieldBytes(), shape.minFieldBytes(), shape.lengths(),
+        shape.histogramBlockBytes(), shape.histogramWeights(), 1, shape.isWritingAllFields());
+    return new WorkloadSpec(name, source, records, insertStart, insertCount, operationCount, mix, requests, zeros,
+        minScanLength, maxScanLength, isScanZipfian, isOrdered, zeroPadding, insertRetries, updateMode, keyBytes,
+        absentShare, ignored, ttlMillis, replay);
+  }
+
   /// Whether some put has a TTL.
   public boolean hasTtls() {
     return replay == null ? ttlMillis > 0 : replay.hasTtls();

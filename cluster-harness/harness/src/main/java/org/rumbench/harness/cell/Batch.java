@@ -76,7 +76,7 @@ public record Batch(List<PlannedCell> cells, List<PlannedCell> sharing, List<Pla
     }
     EngineFactory design = Engines.named(cell.design(), cell.configuration());
     boolean isSynced = StoreKeys.isSynced(cell.configuration());
-    return design.isOutside() || ByteAudit.isPlugin(design) || isSynced
+    return design.isOutside() || Engines.isPlugin(design) || isSynced
         ? Neighbours.OTHER_PROCESSES
         : Neighbours.SAME_JVM;
   }

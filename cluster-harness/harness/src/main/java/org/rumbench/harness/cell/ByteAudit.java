@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.NodeDirectories;
@@ -30,18 +29,11 @@ record ByteAudit(CellRequest order, List<NodeSample> samples, LiveBytes.Extent l
   private static final double MAX_DIRECTORY_RATIO = 1.05;
   private static final String USE_STORAGE = "do all I/O through Storage, or extend JavaLibrary (docs/extending.md)";
 
-  /// Whether a design's code comes from elsewhere.
-  static boolean isPlugin(EngineFactory design) {
-    String source = String.valueOf(design.getClass().getProtectionDomain().getCodeSource().getLocation());
-    boolean isInOtherJar = source.matches(".*/(?!rumbench-)[^/]*\\.jar") && !design.isTestEngine();
-    return isInOtherJar || !design.getClass().getName().startsWith("org.rumbench.");
-  }
-
   /// The warning on what the counts of `cell` miss, if any.
   Optional<Mark> mark(Cell cell) throws IOException {
     Configuration settings = order.settings();
     boolean hasOwnCounters = cell.hasMark(MarkKind.OWN_COUNTERS);
-    if (settings.target().isExternal() || !(hasOwnCounters || isPlugin(Engines.named(order.design(), settings)))) {
+    if (settings.target().isExternal() || !(hasOwnCounters || Engines.isPlugin(Engines.named(order.design(), settings)))) {
       return Optional.empty();
     }
     double compressibility = settings.doubleOf("workload.valueCompressibility");

@@ -37,6 +37,7 @@ import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.ZeroValues;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.EngineTarget;
@@ -80,6 +81,8 @@ final class CellRun {
   private volatile boolean isStopped;
   private volatile boolean hasFailed;
   private volatile boolean isGivenUp;
+  /// The base rate that a study has chosen, once a phase runs at it.
+  private volatile double chosenBaseRate;
   private volatile @Nullable Runnable stopping;
   private @Nullable Function<TurnReport, TurnToken> parent;
   private Optional<TurnTaker> turns = Optional.empty();
@@ -124,7 +127,8 @@ final class CellRun {
       MeasuredTarget target = stage.target();
       CellTime time = stage.time();
       LiveBytes liveBytes = new LiveBytes(spec.records(), spec.hasTtls(), time.loop()::nanos);
-      Driver running = new Driver(spec, entropy, target.port(), time.loop(), driverSettings(), liveBytes);
+      WorkloadSpec driven = ZeroValues.apply(order.design(), settings) ? spec.withZeroValues() : spec;
+      Driver running = new Driver(driven, entropy, target.port(), time.loop(), driverSettings(), liveBytes);
       stopping = () -> time.fromOutside(running::stop);
       running.observe(activity);
       long startNanos = time.loop().nanos();
@@ -263,6 +267,9 @@ final class CellRun {
         case RateSource.OfBase base -> RateSource.atShare(base.share(), baseRate);
         case RateSource.OfPhase own -> RateSource.atShare(own.share(), closedRates.getOrDefault(own.phase(), 0.0));
       };
+      if (step.rate() instanceof RateSource.OfBase) {
+        chosenBaseRate = baseRateOfStudy().orElse(0.0);
+      }
       Optional<Probe.Step> chosen = probes.all().stream().filter(_ -> plannedRate > 0)
           .flatMap(probe -> probe.step(name, plannedRate).stream()).findFirst();
       double rate = chosen.map(Probe.Step::operationsPerSecond).orElse(plannedRate);
@@ -317,7 +324,7 @@ final class CellRun {
         }
       }
       if (settings.doubleOf(CommonRate.BASE) == 0) {
-        baseRate = CommonRate.ofStudy(probes.all().stream().map(Probe::observations), CommonRate.BASE).orElse(baseRate);
+        baseRate = baseRateOfStudy().orElse(baseRate);
       }
       runner.store(record);
     }
@@ -335,6 +342,10 @@ final class CellRun {
     assembly.atSettled(begin, end, (time.loop().nanos() - drainStart) / 1e9, sampler.closeSpace());
     probes.all().forEach(probe -> probe.afterSettle(end));
     meetBefore(TurnReport.EXIT);
+  }
+
+  private Optional<Double> baseRateOfStudy() {
+    return CommonRate.ofStudy(probes.all().stream().map(Probe::observations), CommonRate.BASE);
   }
 
   /// The floor is there to measure the harness's limit.
@@ -389,7 +400,7 @@ final class CellRun {
 
   /// What it is doing now. Any thread.
   LiveFigures present() {
-    return present.figures();
+    return present.figures().withBaseRate(chosenBaseRate);
   }
 
   CellActivity activity() {

@@ -60,7 +60,7 @@ final class FailureReason {
     }
     long failed = cell.phases().stream().flatMap(phase -> phase.operations().stream())
         .mapToLong(OperationCount::failed).sum();
-    String first = failed > 0 || ByteAudit.isPlugin(Engines.named(cell.design(), settings)) ? firstFailure.get() : "";
+    String first = failed > 0 || Engines.isPlugin(Engines.named(cell.design(), settings)) ? firstFailure.get() : "";
     String count = failed > 0 ? String.format(Locale.ROOT, "%,d of its operations", failed) : "calls at a replica";
     return Optional.of(new Mark(MarkKind.ENGINE_ERRORS, count + " failed, the first with " + first))
         .filter(_ -> !first.isEmpty());

@@ -103,6 +103,13 @@ public final class Engines {
   }
 
   /// Each module has a service file of the same name, and a merged jar may have kept only one.
+  /// Whether a design's code comes from elsewhere.
+  public static boolean isPlugin(EngineFactory design) {
+    String source = String.valueOf(design.getClass().getProtectionDomain().getCodeSource().getLocation());
+    boolean isInOtherJar = source.matches(".*/(?!rumbench-)[^/]*\\.jar") && !design.isTestEngine();
+    return isInOtherJar || !design.getClass().getName().startsWith("org.rumbench.");
+  }
+
   private static String missingServices(List<String> known) {
     return known.containsAll(List.of("leveled", "bitcask", "wisckey")) ? ""
         : "; a jar with all dependencies must merge their META-INF/services files, as Maven Shade's "

@@ -84,6 +84,15 @@ public final class Settings {
       "run simulated cells and those that only count side by side, most of them in one JVM; false: one after "
           + "another, each in its own JVM").with(SWITCH);
 
+  /// The choice of [#COLLECTOR] that simulations take.
+  public static final String SERIAL = "serial";
+  /// The garbage collector of a cell's JVM.
+  public static final Key<String> COLLECTOR = choice("jvm.gc", "g1", List.of("g1", SERIAL, "parallel", "z"),
+      "garbage collector of each measured JVM; in a simulation serial unless set");
+  static final Key<Long> PAUSE_MILLIS = positive("jvm.pauseMillis", 200,
+      "G1's pause-time goal (MaxGCPauseMillis); a shorter one trades CPU time for tail latency")
+      .onlyIf(settings -> COLLECTOR.in(settings).equals("g1"), "jvm.gc is not g1");
+
   /// Guesses whose spelling is not near that of their key.
   private static final Map<String, String> SHORT_NAMES = Map.of("n", ClusterSize.REPLICAS, "r", ClusterSize.READ,
       "w", ClusterSize.WRITE, "workload", WorkloadSettings.SPEC, "skew", WorkloadSettings.ZIPF.name());
@@ -126,10 +135,8 @@ public final class Settings {
           .atMost(MAX_VALUE),
       positive("jvm.directMiB", 1024, "limit of its direct buffers, which hold Bitcask's key directory; grows likewise")
           .atMost(MAX_VALUE),
-      choice("jvm.gc", "g1", List.of("g1", "serial", "parallel", "z"), "garbage collector of each measured JVM"),
-      positive("jvm.pauseMillis", 200,
-          "G1's pause-time goal (MaxGCPauseMillis); a shorter one trades CPU time for tail latency")
-          .onlyIf(settings -> settings.text("jvm.gc").equals("g1"), "jvm.gc is not g1"),
+      COLLECTOR,
+      PAUSE_MILLIS,
       choice("jvm.compiler", "tiered", List.of("tiered", "c1"),
           "JIT compiler of each measured JVM; c1 warms up sooner, which shortens small simulated cells"),
       MethodKeys.PACED_SECONDS,
@@ -153,6 +160,7 @@ public final class Settings {
       HANG_SECONDS,
       MAX_EVENTS,
       SHARED_JVM,
+      ZeroValues.SETTING,
       bool("floor", true, "also measure an engine that stores nothing, and for a cluster a bare network exchange")
           .perRun(MOVE).onlyOn(kind -> kind.isRealCluster() || kind.isBare()).with(SWITCH),
       ClientThreadSettings.READ_THREADS,

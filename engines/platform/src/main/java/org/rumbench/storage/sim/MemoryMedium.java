@@ -33,7 +33,7 @@ public final class MemoryMedium {
   private final IoCost cost;
   private final StorageTrace trace;
   final @Nullable DeviceIo io;
-  /// Only with a device, which confines the medium to one thread.
+  /// Null unless the medium is confined to one thread, where files reuse chunks and have holes.
   final @Nullable ChunkPool pool;
   private long allocatedBytes;
   private long quotaBytes = Long.MAX_VALUE;
@@ -72,17 +72,23 @@ public final class MemoryMedium {
 
   /// A disk that charges `cost` by the model `disk` and reports each call to `trace`.
   public MemoryMedium(SimulatedDisk disk, IoCost cost, StorageTrace trace) {
-    this(disk, cost, trace, null);
+    this(disk, cost, trace, null, null);
+  }
+
+  /// The same for the simulation's thread only, so that runs of zeros take no memory.
+  public static MemoryMedium sparse(SimulatedDisk disk, IoCost cost, StorageTrace trace) {
+    return new MemoryMedium(disk, cost, trace, null, new ChunkPool());
   }
 
   /// A disk whose times come from a modelled device. For the simulation's thread only.
   public MemoryMedium(DeviceIo io, StorageTrace trace) {
-    this(SimulatedDisk.free(), IoCost.FREE, trace, io);
+    this(SimulatedDisk.free(), IoCost.FREE, trace, io, new ChunkPool());
   }
 
-  private MemoryMedium(SimulatedDisk disk, IoCost cost, StorageTrace trace, @Nullable DeviceIo io) {
+  private MemoryMedium(
+      SimulatedDisk disk, IoCost cost, StorageTrace trace, @Nullable DeviceIo io, @Nullable ChunkPool pool) {
     this.io = io;
-    this.pool = io == null ? null : new ChunkPool();
+    this.pool = pool;
     this.disk = disk;
     this.cost = cost;
     this.trace = trace;
