@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 public record SteadyWindow(
     double agedOverwrites, double overwrites, double writtenRatio, List<WindowBlock> blocks,
     @Nullable BlockInterval write, @Nullable BlockInterval space, @Nullable BlockInterval fileReads) {
-  private static final double MIN_AGED_OVERWRITES = 2;
+  /// After so many overwrites a store is in its steady state.
+  public static final double MIN_AGED_OVERWRITES = 2;
   /// With fewer, the cold records are still as they were loaded, and drift too slowly for the blocks to show it.
   private static final double MIN_WRITTEN_RATIO = 1 / 3.0;
   /// Of the live data or of the files, over the whole window.

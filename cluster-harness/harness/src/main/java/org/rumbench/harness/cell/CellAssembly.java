@@ -175,7 +175,7 @@ final class CellAssembly {
     // The kernel's counters of a shared JVM are those of all its cells.
     PhaseProbes own = order.neighbours() == Neighbours.SAME_JVM ? new PhaseProbes(probes.histograms(), null) : probes;
     Phase phase = records.record(result, arrival, beginSeconds, rate, own, beginMillis);
-    if (steady != null && steady.write() != null) {
+    if (steady != null ? steady.write() != null : phase.isMeasured() && isAged()) {
       phase = phase.withIntervals(TimingBlocks.intervals(phase, result, settings));
     }
     if (phase.isMeasured()) {
@@ -190,6 +190,10 @@ final class CellAssembly {
     judge(phase, result, studies.all().stream().flatMapToLong(probe -> probe.unexplainedFailures(result).stream()).min()
         .orElse(failed(phase, totals)));
     return phase;
+  }
+
+  private boolean isAged() {
+    return order.script().overwrites(CellScript.Kind.AGEING) >= SteadyWindow.MIN_AGED_OVERWRITES;
   }
 
   private static long failed(Phase phase, PhaseResult.Totals totals) {

@@ -27,6 +27,8 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.ExternalEngines;
+import org.rumbench.harness.plan.JvmMemory;
+import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.runtime.system.JvmFlags;
 import org.rumbench.runtime.system.ProcessClock;
@@ -44,6 +46,7 @@ public final class CellProcess implements RunningCell {
 
   private static final int KEPT_LINES = 20;
   private static final long STOP_SECONDS = 20;
+  private static final long MAX_YOUNG_BYTES = 256 << 20;
   /// Keeps the harness's own compilations out of the turns. A clock's retry after a turn would deoptimise each
   /// caller that inlined it, and the sampler becomes hot only after minutes, when compiling it takes a second.
   private static final List<String> COMPILE_COMMANDS = List.of("-XX:CompileCommand=quiet",
@@ -139,7 +142,22 @@ public final class CellProcess implements RunningCell {
     command.add("-XX:+PerfDisableSharedMem");
     // The CPU time of a compiler thread that has ended cannot be read.
     command.add("-XX:-UseDynamicNumberOfCompilerThreads");
+    if (settings.target().hasVirtualTime()) {
+      command.addAll(simulationFlags(settings));
+    }
     return command;
+  }
+
+  /// These shorten a simulation, and cannot change its virtual time.
+  private static List<String> simulationFlags(Configuration settings) {
+    // The profile is flat, so deep inlining costs the compiler more than it gains.
+    List<String> flags =
+        new ArrayList<>(List.of("-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000", "-XX:MaxInlineLevel=9"));
+    if (Settings.COLLECTOR.in(settings).equals(Settings.SERIAL)) {
+      // By default the old generation, which holds the files, would have only two thirds of the heap.
+      flags.add("-Xmn" + Math.min(MAX_YOUNG_BYTES, JvmMemory.heapBytes(settings) / 8));
+    }
+    return flags;
   }
 
   @Override

@@ -32,6 +32,7 @@ enum Rule {
   LARGE_REQUESTS("fewer large requests in flight, so that the heap holds them under overload"),
   SEPARATE_NODES("faults, membership changes and processes need separate threads for each node"),
   EXTERNAL_TARGET("as the external store has it"),
+  COLLECTOR("virtual time has no GC pauses, so the collector with the least work is best"),
   JVM_MEMORY("grows with the records");
 
   /// Why a value is what it is.

@@ -57,8 +57,15 @@ final class Stages {
     deriveForExternalTarget(point);
 
     // 6. The JVM. The script of the point's cells follows from the result.
+    deriveCollector(point);
     JvmMemory.derive(point, phases, measured);
     return phases;
+  }
+
+  private static void deriveCollector(PointSettings point) {
+    if (point.current().target().hasVirtualTime() && !point.isSet(Settings.PAUSE_MILLIS.name())) {
+      point.derive(Rule.COLLECTOR, Settings.COLLECTOR.name(), Settings.SERIAL);
+    }
   }
 
   private void deriveSizeAndMemory(PointSettings point, List<PhasePlan> listed, List<EngineFactory> designs) {

@@ -2,6 +2,7 @@ package org.rumbench.harness.run;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.cell.Cooldown;
+import org.rumbench.harness.cell.LiveFigures;
 import org.rumbench.harness.cell.Neighbours;
 import org.rumbench.harness.cell.PreparedStore;
 import org.rumbench.harness.cell.RunningCell;
@@ -79,8 +81,17 @@ final class CellRunner implements AutoCloseable {
     }
   }
 
-  /// Runs one cell to its end. One that may have failed because of its neighbours runs again alone.
+  /// Learns the base rate of a cell that is still running beside others.
+  interface BaseRateListener {
+    void onChosen(double operationsPerSecond) throws IOException;
+  }
+
   CellResult run(PlannedCell cell) throws IOException, InterruptedException {
+    return run(cell, _ -> {});
+  }
+
+  /// Runs one cell to its end. One that may have failed because of its neighbours runs again alone.
+  CellResult run(PlannedCell cell, BaseRateListener listener) throws IOException, InterruptedException {
     runAhead(cell);
     QueuedCell queued = concurrent.take(cell);
     if (queued == null) {
@@ -88,7 +99,7 @@ final class CellRunner implements AutoCloseable {
       return runAlone(cell, request(cell, false));
     }
     CellRequest request = queued.request();
-    int status = await(queued);
+    int status = await(queued, listener);
     CellResult result = CellResult.take(Path.of(request.output()), request.id());
     if (status == 0 || isInterrupted || !mayBeVictim(request, queued, status, result)) {
       try {
@@ -118,7 +129,7 @@ final class CellRunner implements AutoCloseable {
   private CellResult runAlone(PlannedCell cell, CellRequest request) throws IOException, InterruptedException {
     try {
       RunningCell process = launcher.start(request);
-      int status = await(process);
+      int status = await(process, _ -> {});
       cooldown.onExit(Cooldown.freedMib(List.of(cell)));
       return withStoreKept(request, collect(cell, request, process, status));
     } finally {
@@ -153,15 +164,28 @@ final class CellRunner implements AutoCloseable {
     directories.dropData(Path.of(request.data()), request.settings());
   }
 
-  private int await(RunningCell process) throws IOException, InterruptedException {
+  private int await(RunningCell process, BaseRateListener listener) throws IOException, InterruptedException {
     stopping = process::stop;
     if (isInterrupted) {
       process.stop();
     }
     try {
-      return process.run(line -> terminal.println("      " + line), progress::onFigures);
+      return process.run(line -> terminal.println("      " + line), figures -> onFigures(figures, listener));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     } finally {
       stopping = null;
+    }
+  }
+
+  private void onFigures(LiveFigures figures, BaseRateListener listener) {
+    progress.onFigures(figures);
+    try {
+      if (figures.baseRate() > 0) {
+        listener.onChosen(figures.baseRate());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

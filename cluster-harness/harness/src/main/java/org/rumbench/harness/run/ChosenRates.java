@@ -29,6 +29,8 @@ final class ChosenRates {
   private final Map<Map<String, String>, String> baseByGroup = new HashMap<>();
   /// From a stored run, in which the cell that chose the rate may have been discarded.
   private final Map<SortedMap<String, String>, Double> baseByReplacedPoint = new HashMap<>();
+  /// From cells that are still running.
+  private final Map<Map<String, String>, String> announcedByGroup = new HashMap<>();
   private final Map<String, String> settings = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
   private final RecordedRates recorded;
@@ -44,6 +46,19 @@ final class ChosenRates {
         .filter(_ -> cell.configuration().doubleOf(CommonRate.BASE) == 0 || baseByPoint.containsKey(cell.point()))
         .orElse(null);
     return recorded.apply(base == null ? cell : cell.with(Map.of(CommonRate.BASE, base)));
+  }
+
+  /// Takes note of the base rate that a running cell has chosen. Returns whether it is the first for its group.
+  boolean onAnnounced(PlannedCell cell, double base) {
+    return announcedByGroup.putIfAbsent(CommonRate.group(cell), plain(base)) == null;
+  }
+
+  /// As [#apply], but also with a base rate that a running cell has announced.
+  PlannedCell applyAnnounced(PlannedCell cell) {
+    PlannedCell applied = apply(cell);
+    String base = announcedByGroup.get(CommonRate.group(cell));
+    boolean isOpen = applied.configuration().doubleOf(CommonRate.BASE) == 0;
+    return base != null && isOpen ? applied.with(Map.of(CommonRate.BASE, base)) : applied;
   }
 
   /// Takes note of a finished cell, and returns what to tell the user about its rates.

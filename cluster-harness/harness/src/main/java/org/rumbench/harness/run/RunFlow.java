@@ -277,7 +277,7 @@ final class RunFlow {
         continue;
       }
       progress.onCell(numberOf(cell), cell);
-      add(cell, runAtRate(chosenRates.apply(cell)));
+      add(cell, runAtRate(chosenRates.applyAnnounced(cell)));
       if (!cell.configuration().target().hasVirtualTime() || isSaveDue(savedCells, cells.size())) {
         saving.save(this);
         savedCells = cells.size();
@@ -302,7 +302,7 @@ final class RunFlow {
       if (cells.containsKey(next.id()) || obstacles.of(next).isPresent()) {
         continue;
       }
-      PlannedCell cell = chosenRates.apply(next);
+      PlannedCell cell = chosenRates.applyAnnounced(next);
       boolean isFirstOfPoint = earlierPoints.add(CommonRate.group(cell));
       boolean awaitsRate = cell.phases().stream().anyMatch(phase -> phase.isAtRateOfReference(cell.configuration())
           || (!isFirstOfPoint && CommonRate.isPending(cell.configuration(), phase)));
@@ -365,7 +365,11 @@ final class RunFlow {
         return runner.refuse(planned, "no rate for phase " + phase.name() + ": " + baseline + " was not measured");
       }
     }
-    return runner.run(cell);
+    return runner.run(cell, base -> {
+      if (chosenRates.onAnnounced(planned, base) && !coming.isEmpty()) {
+        runAhead();
+      }
+    });
   }
 
   /// Measures the harness's own overhead: the closed loop, and those open loops that a design has completed.
