@@ -79,12 +79,27 @@ class BackpressureTest {
   }
 
   @Test
+  void shortGetsDoNotAdmitMoreLargeScans() {
+    TestCluster cluster = loaded(2);
+    cluster.put("short", "v");
+    UnsafeBuffer shortKey = TestCluster.buffer("short");
+    IntStream.range(0, 50).forEach(_ -> cluster.await(operation -> operation.get(shortKey, 0, 5).via(0)));
+    cluster.network.lose("node-0", "node-1");
+
+    submit(cluster, 1_000, operation -> operation.scan(KEY, 0, 0, 50).via(0));
+    cluster.runtime.runFor(SECOND / 1_000);
+
+    assertThat(running(cluster)).as("pages of 500 kB in 32 MiB").isBetween(60, 70);
+  }
+
+  @Test
   void aHighRecordLimitDoesNotThrottleShortRecords() {
     ClusterConfig.Limits limits = new ClusterConfig.Limits(2_000, 4_096, 65_536, 1 << 20, SlowReplicas.WAIT);
     TestCluster cluster = TestCluster.start(ClusterConfig.defaults().withQuorums(2, 2, 2).withLimits(limits), 2);
     cluster.put("key0", "short");
     Consumer<ClientOperation> ofBoth = operation -> operation.get(KEY, 0, KEY.capacity()).via(0);
     IntStream.range(0, 200).forEach(_ -> cluster.await(ofBoth));
+    IntStream.range(0, 200).forEach(_ -> cluster.await(operation -> operation.scan(KEY, 0, 0, 50).via(0)));
     cluster.network.lose("node-0", "node-1");
 
     submit(cluster, 1_000, ofBoth);

@@ -42,8 +42,9 @@ final class ReadWindow {
   private final ArrayDeque<Client> backlogged = new ArrayDeque<>();
   private long runningGets;
   private long runningScanBytes;
-  /// The moving mean of the records in answers.
-  private double recordBytes;
+  /// The moving means of the records in answers. Scans have their own, or short gets would admit too many large scans.
+  private double getRecordBytes;
+  private double scanRecordBytes;
   /// Whether a client waits for the share of others, so that no new request may pass it.
   private boolean isContended;
   private boolean isPollDue;
@@ -58,7 +59,8 @@ final class ReadWindow {
     this.coordinator = coordinator;
     this.environment = environment;
     this.limits = limits;
-    this.recordBytes = limits.maxRecordBytes();
+    this.getRecordBytes = limits.maxRecordBytes();
+    this.scanRecordBytes = limits.maxRecordBytes();
   }
 
   /// Takes a [ClientRead] or a [ClientScan], which need be valid only during the call.
@@ -84,7 +86,7 @@ final class ReadWindow {
   }
 
   private boolean hasRoom(Link link) {
-    double getBytes = Math.max(recordBytes, (double) limits.maxRecordBytes() / MIN_GET_DIVISOR);
+    double getBytes = Math.max(getRecordBytes, (double) limits.maxRecordBytes() / MIN_GET_DIVISOR);
     return runningGets * getBytes + runningScanBytes + link.connection().queuedBytes() < WINDOW_BYTES;
   }
 
@@ -96,17 +98,18 @@ final class ReadWindow {
     } else if (request instanceof ClientScan scan) {
       scan.budgetMillis = budgetMillis;
       long longestBytes = Math.min((long) scan.count * limits.maxRecordBytes(), Coordinator.PAGE_BYTES);
-      long expectedBytes = (long) Math.min(scan.count * recordBytes, Math.max(Coordinator.PAGE_BYTES, recordBytes));
+      long expectedBytes =
+          (long) Math.min(scan.count * scanRecordBytes, Math.max(Coordinator.PAGE_BYTES, scanRecordBytes));
       long pageBytes = Math.max(expectedBytes, longestBytes / MIN_SCAN_DIVISOR);
       runningScanBytes += pageBytes;
       coordinator.scan(scan, new Scan(client.link, pageBytes));
     }
   }
 
-  private void observe(int records, int lengthBytes) {
-    if (records > 0 && lengthBytes > 0) {
-      recordBytes += MEAN_WEIGHT * ((double) lengthBytes / records - recordBytes);
-    }
+  private static double nextMean(double meanBytes, int records, int lengthBytes) {
+    return records > 0 && lengthBytes > 0
+        ? meanBytes + MEAN_WEIGHT * ((double) lengthBytes / records - meanBytes)
+        : meanBytes;
   }
 
   private void schedulePoll() {
@@ -185,7 +188,7 @@ final class ReadWindow {
     @Override
     public void onAnswer(ClientAnswer message) {
       runningGets--;
-      observe(1, message.value.length());
+      getRecordBytes = nextMean(getRecordBytes, 1, message.value.length());
       link.onAnswer(message);
     }
 
@@ -213,7 +216,7 @@ final class ReadWindow {
     @Override
     public void onPage(ClientPage message) {
       runningScanBytes -= pageBytes;
-      observe(message.recordCount, message.records.length());
+      scanRecordBytes = nextMean(scanRecordBytes, message.recordCount, message.records.length());
       link.onPage(message);
     }
   }
