@@ -1,5 +1,6 @@
 package org.rumbench.harness.command;
 
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.membership.Site;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.UncaughtException;
 import org.rumbench.harness.node.NodeOptions;
 import org.rumbench.harness.node.StandaloneNode;
 import org.rumbench.harness.plan.Engines;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "node",
     description = {"Run one node of a cluster on a directory, until SIGTERM or Ctrl-C.",
         "The first start needs --listen, and --new or --join. The directory remembers all options."},
-    footer = {"", "Exit code: 0 after a clean shutdown, 1 if storage or the seeds fail, 2 if the start is refused."},
+    footer = {"", "Exit code: 0 after a clean shutdown, 1 if the node or its seeds fail, 2 if the start is refused."},
     mixinStandardHelpOptions = true, sortOptions = false)
 final class NodeCommand implements Callable<Integer> {
   @Spec
@@ -74,6 +76,12 @@ final class NodeCommand implements Callable<Integer> {
   private @Nullable Path tls;
 
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private boolean ownsProcess;
+
+  /// Lets an uncaught exception end the JVM. Before [#call].
+  void ownProcess() {
+    ownsProcess = true;
+  }
 
   /// What SIGTERM does. Any thread, also before [#call].
   void stop() {
@@ -86,6 +94,9 @@ final class NodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (ownsProcess) {
+      Thread.setDefaultUncaughtExceptionHandler(this::abort);
+    }
     StandaloneNode node = new StandaloneNode(options(), spec.commandLine().getOut()::println);
     CompletableFuture<Void> _ = stopped.thenRun(node::stop);
     CompletableFuture<Integer> exitStatus = new CompletableFuture<>();
@@ -103,10 +114,29 @@ final class NodeCommand implements Callable<Integer> {
     } catch (UserException e) {
       spec.commandLine().getErr().println("rumbench: " + e.getMessage());
       exitStatus.complete(e.exitStatus());
+    } catch (RuntimeException e) {
+      print(Thread.currentThread(), e);
     } finally {
       exitStatus.complete(1);
     }
     return exitStatus.join();
+  }
+
+  /// After a task has stopped halfway, the node cannot trust its state, not even for a clean shutdown. A restart
+  /// recovers it.
+  private synchronized void abort(Thread thread, Throwable exception) {
+    try {
+      print(thread, exception);
+    } finally {
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
+  private void print(Thread thread, Throwable exception) {
+    PrintWriter err = spec.commandLine().getErr();
+    UncaughtException.trace(exception).forEach(err::println);
+    err.println("rumbench: " + UncaughtException.line(thread, exception));
+    err.flush();
   }
 
   private NodeOptions options() {

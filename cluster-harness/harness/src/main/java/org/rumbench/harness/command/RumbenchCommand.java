@@ -1,6 +1,7 @@
 package org.rumbench.harness.command;
 
 import java.io.PrintWriter;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.storage.system.TemporaryDirectory;
@@ -64,9 +65,12 @@ public final class RumbenchCommand implements Runnable {
     return root;
   }
 
-  /// Runs one verb and returns the exit status.
+  /// Runs one verb and returns the exit status. A node ends the JVM on an uncaught exception.
   public static int execute(String... arguments) {
-    return execute(commandLine(), arguments);
+    CommandLine line = commandLine();
+    NodeCommand node = Objects.requireNonNull(line.getSubcommands().get("node")).getCommand();
+    node.ownProcess();
+    return execute(line, arguments);
   }
 
   /// As [#execute(String...)], with all output going to one writer.
