@@ -72,7 +72,7 @@ import org.rumbench.workload.WorkloadSpec;
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
       "(experiment|designs|sweep|workload|deletes|records|target|memory|concurrency|prepared stores|cells|time|disk)"
-          + ": |JIT compiler|notice|warning|assumptions|no turns: .*repeats");
+          + ": |JIT compiler|notice|warning|assumptions|no turns: ");
 
   /// Less disk space is worth a line only for prepared stores.
   private static final double LARGE_BYTES = 1e9;
@@ -166,8 +166,11 @@ public final class PlanText {
     if (groups.stream().anyMatch(Turns.Group::isInTurns)) {
       lines.add("turns: disturbed rounds are replaced, which may make a phase up to 1.5 times as long");
     }
-    groups.stream().map(Turns.Group::obstacle).filter(obstacle -> !obstacle.isEmpty()).distinct()
-        .forEach(obstacle -> lines.add("no turns: " + obstacle));
+    // Counts do not drift with the machine, so a run without timings loses nothing.
+    if (whole.showsTimings() || Turns.SETTING.in(whole.base()).equals(Turns.ON)) {
+      groups.stream().map(Turns.Group::obstacle).filter(obstacle -> !obstacle.isEmpty()).distinct()
+          .forEach(obstacle -> lines.add("no turns: " + obstacle));
+    }
     UntimedCells untimed = new UntimedCells(whole);
     whole.cells().stream().flatMap(cell -> untimed.obstacle(cell).stream()).distinct()
         .forEach(obstacle -> lines.add("not side by side: " + obstacle));
