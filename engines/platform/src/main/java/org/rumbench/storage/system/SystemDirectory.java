@@ -1,6 +1,7 @@
 package org.rumbench.storage.system;
 
 import java.io.IOException;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.DirectoryIteratorException;
@@ -150,7 +151,8 @@ final class SystemDirectory implements Medium {
       Posix.syncDirectory(NativeScratch.errno(scratches), path);
       return;
     }
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+    // Unlike a FileChannel, this channel ignores interrupts.
+    try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     } catch (IOException e) {
       throw ChannelFile.failure("sync", path, e);
