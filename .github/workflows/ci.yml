@@ -74,3 +74,31 @@ jobs:
         with:
           name: test-reports-${{ strategy.job-index }}
           path: "**/target/surefire-reports"
+
+  # What a new user types, on the machines that the other jobs do not cover.
+  platform:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {name: Linux on ARM, runner: ubuntu-24.04-arm}
+          - {name: macOS, runner: macos-latest}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: mvn -B verify
+      - run: ./rumbench run tour
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-reports-${{ matrix.runner }}
+          path: "**/target/surefire-reports"

@@ -136,6 +136,7 @@
                 <include>**/ReferenceSections.class</include>
                 <include>**/InProcessCell.class</include>
                 <include>**/JvmGuard.class</include>
+                <include>**/LargeMachine.class</include>
                 <include>**/TestCellLauncher.class</include>
                 <include>META-INF/services/*</include>
               </includes>

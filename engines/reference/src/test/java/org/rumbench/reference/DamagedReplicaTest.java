@@ -2,6 +2,7 @@ package org.rumbench.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +64,7 @@ class DamagedReplicaTest {
   @ParameterizedTest
   @ValueSource(strings = {".log", "-wal"})
   void aMissingWalStopsTheOpening(String ending) throws IOException {
+    assumeTrue(ending.equals(".log") || System.getProperty("os.name").equals("Linux"), "SQLite needs Linux");
     EngineFactory factory = ending.equals(".log") ? ROCKSDB : new SqliteFactory();
     TestStore store = filled(open("store", factory, Map.of()));
     StoreFiles.copy(root.resolve("store"), root.resolve("killed"));

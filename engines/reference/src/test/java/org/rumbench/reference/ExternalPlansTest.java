@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.EqualTerms;
 import org.rumbench.harness.plan.ExperimentFile;
@@ -14,6 +16,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PinnedPlans;
 
 @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+@ExtendWith(LargeMachine.class)
 class ExternalPlansTest {
   @Test
   void builtInExperiments() throws IOException {

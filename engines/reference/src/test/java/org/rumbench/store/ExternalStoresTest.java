@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.result.Directories;
 
@@ -28,8 +28,14 @@ final class ExternalStoresTest {
   @TempDir
   private Path directory;
 
+  /// SQLite and MVStore need the byte counts of the Linux kernel.
+  static List<String> designs() {
+    boolean isLinux = System.getProperty("os.name").equals("Linux");
+    return isLinux ? List.of("rocksdb-leveled", "sqlite", "mvstore") : List.of("rocksdb-leveled");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"rocksdb-leveled", "sqlite", "mvstore"})
+  @MethodSource("designs")
   void aPendingInterruptDoesNotEndTheStore(String design) {
     try (Store store = open(design, directory)) {
       Thread.currentThread().interrupt();
@@ -44,7 +50,7 @@ final class ExternalStoresTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"rocksdb-leveled", "sqlite", "mvstore"})
+  @MethodSource("designs")
   void lostFilesAreRefusedWithAndWithoutAnInventory(String design) throws IOException {
     try (Store store = open(design, directory)) {
       fill(store, 0, 10);
@@ -57,7 +63,7 @@ final class ExternalStoresTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"rocksdb-leveled", "sqlite", "mvstore"})
+  @MethodSource("designs")
   void virtualThreadsShareBuffersWithoutMixingValues(String design) {
     try (Store store = open(design, directory)) {
       List<CompletableFuture<Boolean>> answers = IntStream.range(0, 300).mapToObj(Integer::toString)

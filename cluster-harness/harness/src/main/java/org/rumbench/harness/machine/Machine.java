@@ -29,6 +29,9 @@ public record Machine(
     String filesystem,
     String javaVersion) {
 
+  /// The system property with which tests plan for a machine of another size. It limits nothing.
+  public static final String MEMORY_MIB_PROPERTY = "rumbench.test.memoryMiB";
+
   /// Looks at this machine and at the source of the program; `data` is an existing directory for data files.
   public static Machine look(Home home, Path data) {
     Home.Source source = home.source();
@@ -49,6 +52,10 @@ public record Machine(
 
   /// Physical memory, or the control group's limit if lower; 0 if unknown.
   public static long physicalMemoryBytes() {
+    Long givenMib = Long.getLong(MEMORY_MIB_PROPERTY);
+    if (givenMib != null) {
+      return givenMib << 20;
+    }
     java.lang.management.OperatingSystemMXBean bean = ManagementFactory.getOperatingSystemMXBean();
     return bean instanceof com.sun.management.OperatingSystemMXBean system ? system.getTotalMemorySize() : 0;
   }

@@ -1,7 +1,5 @@
 package org.rumbench.harness.plan;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.rumbench.harness.machine.Machine;
 
 /// Which cells of a plan take turns: they all stay alive, and each runs briefly while the others are stopped, so that
 /// the machine's drift affects them alike.
@@ -172,7 +171,7 @@ public final class Turns {
 
   private static Optional<String> lackOfMemory(List<PlannedCell> cells) {
     long neededMib = neededMib(cells);
-    long machineMib = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() >> 20;
+    long machineMib = Machine.physicalMemoryBytes() >> 20;
     return neededMib <= MAX_MEMORY_FRACTION * machineMib
         ? Optional.empty()
         : Optional.of("together the cells need " + neededMib + " MiB, over 80 % of the machine's " + machineMib

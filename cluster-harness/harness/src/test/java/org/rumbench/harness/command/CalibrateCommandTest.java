@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class CalibrateCommandTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void writesSettingsThatARunAcceptsAndLeavesNothingElse() throws IOException {
     Path settings = directory.resolve("my disk.args");
     Path experiment = Files.writeString(directory.resolve("e.yaml"), "question: How fast?\ndesigns: [leveled]\n");
@@ -44,6 +46,7 @@ class CalibrateCommandTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void theScratchFileHasNoNameThatAKilledProcessCouldLeave() throws IOException {
     try (ScratchFile file = new ScratchFile(disk)) {
       file.write(0, ScratchFile.buffer(4096));
@@ -57,8 +60,7 @@ class CalibrateCommandTest {
       "., old, --seconds=1, already exists",
       "., absent/new, --seconds=1, name another file with --out",
       "., new, --seconds=NaN, is not a duration",
-      "., new, --size-mib=0, must be at least 1",
-      "., new, --size-mib=2000000000, is over half of the"})
+      "., new, --size-mib=0, must be at least 1"})
   void refusesBadInputInOneLineBeforeMeasuring(String dir, String out, String option, String message)
       throws IOException {
     Path old = Files.writeString(directory.resolve("old"), "kept");
@@ -70,5 +72,11 @@ class CalibrateCommandTest {
     assertThat(old).hasContent("kept");
     assertThat(directory.resolve("new")).doesNotExist();
     assertThat(disk).isEmptyDirectory();
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+  void refusesAScratchFileThatWouldFillTheDisk() throws IOException {
+    refusesBadInputInOneLineBeforeMeasuring(".", "new", "--size-mib=2000000000", "is over half of the");
   }
 }

@@ -13,8 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.cell.JvmGuard;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
@@ -23,6 +25,7 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
 /// A run in turns: a shortened quickstart, with a JVM for each design and for the floor.
+@ExtendWith(LargeMachine.class)
 class QuickstartTurnsTest {
   private static final List<String> SHORT = List.of(
       "engines=leveled,bitcask", "turns=on", "workload.records=300", "workload.overwrites=0",

@@ -9,8 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +18,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.storage.sim.DeviceModel;
 import org.rumbench.storage.sim.HostModel;
 
-@EnabledOnOs(OS.LINUX)
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class DiskLibraryTest {
 
   @ParameterizedTest

@@ -43,7 +43,11 @@ class ProcessMeterTest {
     assertThat(use.deviceWrittenBytes()).isGreaterThanOrEqualTo(SYNCS * 4_096L);
     assertThat(use.residentBytes()).isPositive();
     assertThat(use.processorSeconds()).isPositive();
-    assertThat(use.otherProcessorSeconds()).isNotNegative();
+    if (ProcessMeter.notices().stream().anyMatch(notice -> notice.contains("other processes is not checked"))) {
+      assertThat(use.otherProcessorSeconds()).isNull();
+    } else {
+      assertThat(use.otherProcessorSeconds()).isNotNegative();
+    }
     assertThat(meter.take(null, true).deviceWrittenBytes()).as("since the last look").isLessThan(SYNCS * 4_096L);
   }
 

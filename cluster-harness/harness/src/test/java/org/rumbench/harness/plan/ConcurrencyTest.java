@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.run.PlanText;
 
 /// Every way to ask for concurrent requests, and what the plan says of it.
+@ExtendWith(LargeMachine.class)
 final class ConcurrencyTest {
   @TempDir private Path directory;
 

@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.LargeMachine;
 
 /// The [PinnedPlans] of this module's designs and settings.
 @Tag("deep")
+@ExtendWith(LargeMachine.class)
 class PinnedPlansTest {
   private static final Map<String, String> OTHER_TEXTS = Map.of("faults", "kill node=1 at=1 for=2",
       "membership", "join at=1", "ladder.target", "20ms", "repair.missedPercents", "1", "memory.readOnlyPhase", "max",

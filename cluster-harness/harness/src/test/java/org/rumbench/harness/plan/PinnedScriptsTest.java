@@ -11,10 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.rumbench.harness.cell.FloorCell;
+import org.rumbench.harness.machine.LargeMachine;
 
 /// The method of every cell as text, in the manner of [PinnedPlans].
 @Tag("deep")
+@ExtendWith(LargeMachine.class)
 class PinnedScriptsTest {
   private final List<String> lines = new ArrayList<>();
 

@@ -6,14 +6,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.run.PlanText;
 
-@EnabledOnOs(OS.LINUX)
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+@ExtendWith(LargeMachine.class)
 class TurnsTest {
   private static final String EXPERIMENT = """
       designs: [leveled, bitcask]

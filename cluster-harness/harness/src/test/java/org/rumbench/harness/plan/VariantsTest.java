@@ -8,14 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.run.PlanText;
 
+@ExtendWith(LargeMachine.class)
 class VariantsTest {
   private static final String ON = "whatIf=true";
   private static final String TWO_DESIGNS = """
@@ -77,7 +79,7 @@ class VariantsTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void variantsTakeTurnsWithTheirDefaultsUnlessTheyNeedItsRate() throws IOException {
     String yaml = TWO_DESIGNS + "settings: {storage: direct-reads, workload.records: 1000, jvm.heapMiB: 128}";
 

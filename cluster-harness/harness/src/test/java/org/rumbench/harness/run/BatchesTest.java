@@ -11,16 +11,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.cell.Batch;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 
 /// Which cells run side by side, how many at a time, and what the plan says of it.
+@ExtendWith(LargeMachine.class)
 class BatchesTest {
   private static final Path EXPERIMENTS = Path.of("../../workloads/experiments");
   private static final long MEMORY_MIB = 64 << 10;
@@ -101,9 +105,15 @@ class BatchesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"jvm.shared=false", "jvm.recording=true", "turns=on"})
+  @CsvSource({"jvm.shared=false", "jvm.recording=true"})
   void aSettingMakesItSerial(String setting) throws IOException {
     assertThat(LARGE.of(plan(COUNTED, setting))).isEmpty();
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+  void cellsInTurnsAreInNoBatch() throws IOException {
+    assertThat(LARGE.of(plan(COUNTED, "turns=on"))).isEmpty();
   }
 
   @Test

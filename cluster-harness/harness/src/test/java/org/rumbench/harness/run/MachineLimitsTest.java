@@ -13,12 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
@@ -27,6 +29,7 @@ import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.result.Phase;
 
 /// Plans of `production-size` and the suite; none of them runs.
+@ExtendWith(LargeMachine.class)
 final class MachineLimitsTest {
   private static final String LARGE = "workload.records=100000000";
 

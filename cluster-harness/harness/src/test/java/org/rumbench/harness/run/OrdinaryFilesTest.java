@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
@@ -256,7 +257,7 @@ class OrdinaryFilesTest {
     Path file = Files.writeString(directory.resolve("any.yaml"), "designs: [leveled]\n");
     Map<String, String> all = new TreeMap<>(given);
     all.put("workload.spec", workload);
-    return PlanText.lines(ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), all, Engines.all()));
+    return lines(ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), all, Engines.all()));
   }
 
   private String write(String properties) throws IOException {
@@ -274,6 +275,12 @@ class OrdinaryFilesTest {
 
   private List<String> experimentPlan(String name, byte[] yaml, Map<String, String> given) throws IOException {
     Path file = Files.write(directory.resolve(name), yaml);
-    return PlanText.lines(ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), given, Engines.all()));
+    return lines(ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), given, Engines.all()));
+  }
+
+  /// The plan without the notices about the host's CPUs.
+  private static List<String> lines(ExperimentPlan plan) {
+    List<String> ofHost = ProcessMeter.notices().stream().map(notice -> "notice: " + notice).toList();
+    return PlanText.lines(plan).stream().filter(line -> !ofHost.contains(line)).toList();
   }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import org.rumbench.harness.cell.FloorCell;
 import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.cell.TurnToken;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.machine.StopSignals;
 import org.rumbench.harness.plan.CommonRate;
@@ -52,6 +54,7 @@ import org.rumbench.result.RunStore;
 @Tag("deep")
 @Tag(JvmGuard.FORKS)
 @EnabledOnOs(OS.LINUX)
+@ExtendWith(LargeMachine.class)
 class TurnGroupTest {
   private static final long SECOND_NANOS = 1_000_000_000;
   private static final String EXPERIMENT = """

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.Metric;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
@@ -73,6 +74,7 @@ class MemoryStudyTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void aKeyDirectoryLargerThanTheBudgetIsTheResult() throws IOException, InterruptedException {
     Cell cell = run("run", Map.of("workload.ycsb.fieldlength", "200", "memory.budgetMiB", "1",
         "data.nodeDirs", onDisk("a").toString())).cells().getFirst();
@@ -122,8 +124,6 @@ class MemoryStudyTest {
       memory.readOnlyPhase | max            | must name the first phase
       data.nodeDirs        | a,,b           | has an empty entry
       data.nodeDirs        | TEMP           | is not empty
-      data.nodeDirs        | /dev/shm/NAME  | (tmpfs) has no direct I/O
-      data.dir             | /dev/shm/NAME  | (tmpfs) has no direct I/O
       """)
   void refusesBadSettingsInOneLineAndLeavesNothing(String key, String text, String message) {
     String name = String.valueOf(directory.getFileName());
@@ -131,5 +131,12 @@ class MemoryStudyTest {
     assertThatThrownBy(() -> run("run", Map.of(key, text.replace("NAME", name).replace("TEMP", directory.toString()))))
         .isInstanceOf(UserException.class).hasMessageContainingAll(key, message).hasMessageNotContaining("\n");
     assertThat(List.of(directory.resolve("run"), onDisk("data"), Path.of("/dev/shm", name))).noneMatch(Files::exists);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"data.nodeDirs", "data.dir"})
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+  void refusesADirectoryInMemory(String key) {
+    refusesBadSettingsInOneLineAndLeavesNothing(key, "/dev/shm/NAME", "(tmpfs) has no direct I/O");
   }
 }

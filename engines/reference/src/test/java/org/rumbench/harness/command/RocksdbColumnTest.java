@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
@@ -20,7 +21,8 @@ import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.run.PlanText;
 
 /// The terms on which RocksDB joins `ycsb-suite`.
-@EnabledOnOs(OS.LINUX)
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+@ExtendWith(LargeMachine.class)
 class RocksdbColumnTest {
   private static final String DESIGN = "rocksdb-leveled";
 

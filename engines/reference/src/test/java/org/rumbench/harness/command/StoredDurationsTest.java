@@ -9,17 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.PinnedPlans;
 
 /// This module can plan the experiments with external engines too. `-Drewrite` stores the durations anew.
+@ExtendWith(LargeMachine.class)
 class StoredDurationsTest {
   @Test
   @Tag("deep")
-  @EnabledOnOs(OS.LINUX)
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void theStoredDurationsAreThePlannedOnes() throws IOException {
     List<String> lines = new ArrayList<>(List.of("# Generated. Do not edit: run StoredDurationsTest with -Drewrite."));
     for (String name : ExperimentFile.known(PinnedPlans.EXPERIMENTS)) {

@@ -6,13 +6,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The memory that turns charge an external engine, in `ycsb-suite` at 3 GB.
-@EnabledOnOs(OS.LINUX)
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class ExternalTurnsTest {
   private static final long THREE_COPIES_MIB = 9_000_000_000L >> 20;
 
