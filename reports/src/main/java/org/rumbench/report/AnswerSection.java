@@ -13,6 +13,7 @@ import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.RunWarnings;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Unfinished;
 import org.rumbench.analysis.Warning;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.Chart;
@@ -22,6 +23,7 @@ import org.rumbench.report.draw.Legend;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.RunRecord;
 import org.rumbench.result.VariantCells;
 
 /// The first screen: the answer, its warnings and its table, and the chart of a sweep or a study. The whole screen is
@@ -44,10 +46,14 @@ final class AnswerSection {
   /// The first screen, and the folded sections that follow further down: pairs, and a chart of each headline metric.
   record Parts(String first, String later) {}
 
-  /// `heading` is what ran, a line each. `advice` is HTML that follows the sentences.
-  static Parts html(View view, RunAnswer answer, List<String> heading, String advice) {
+  /// `whole` has the variants too. `heading` is what ran, a line each. `advice` is HTML that follows the sentences.
+  static Parts html(RunRecord whole, View view, RunAnswer answer, List<String> heading, String advice) {
+    String next = NextStep.of(whole, answer).map(AnswerSection::html).orElse("");
     if (view.summaries().isEmpty()) {
-      return new Parts(Page.paragraph("answer", "Nothing was measured."), "");
+      String nothing = Page.paragraph("answer", "Nothing was measured.");
+      String first =
+          Unfinished.of(whole).map(each -> Page.paragraph("answer", each.sentence()) + nothing + next).orElse(nothing);
+      return new Parts(first, "");
     }
     RunFinding finding = new RunFinding(view.run());
     boolean hasChart = view.points().size() > 1 || answer.chart() != null;
@@ -96,7 +102,7 @@ final class AnswerSection {
     String first = "<section id=\"answer\">\n" + text(answer, advice)
         + (isTableOpen ? table.html() + chart : chart)
         + (isTableFirst ? "" : belowChart(answer, table))
-        + NextStep.of(view.run(), answer).map(AnswerSection::html).orElse("")
+        + next
         + "<details class=\"data conditions\"><summary>Conditions</summary>\n" + conditions + "</details>\n"
         + template + "</section>\n";
     return new Parts(first, Page.section("pairs", "Pairs", false, figure(view, ratios) + RatioCards.verdicts(view))
@@ -106,8 +112,9 @@ final class AnswerSection {
   }
 
   private static String html(NextStep step) {
-    return "<p class=\"note next\">%s <code>%s</code></p>\n"
-        .formatted(Text.escape(step.lead("")), Text.escape(step.command()));
+    String place = step.isResume() ? " (outside results/runs, give the run's directory instead of its name)" : "";
+    return "<p class=\"note next\">%s <code>%s</code>%s</p>\n"
+        .formatted(Text.escape(step.lead("")), Text.escape(step.command()), place);
   }
 
   /// The curves of a ladder do not show its highest rates, so their table stays open.

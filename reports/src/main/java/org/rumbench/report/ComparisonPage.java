@@ -11,6 +11,7 @@ import org.rumbench.analysis.FigureChange;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.analysis.Unfinished;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.GridCard;
@@ -28,11 +29,15 @@ public final class ComparisonPage {
 
   /// Renders it.
   public static String render(RunRecord base, RunRecord candidate, RunComparison comparison) {
-    return render(base.id(), candidate.id(), comparison);
+    return render(base.id(), candidate.id(), Unfinished.sentences(base, candidate), comparison);
   }
 
   /// The same for any two results, by their names.
   public static String render(String base, String candidate, RunComparison comparison) {
+    return render(base, candidate, List.of(), comparison);
+  }
+
+  private static String render(String base, String candidate, List<String> unfinished, RunComparison comparison) {
     Table table = new Table("Median of the repeats", List.of("design", "metric", "base", "candidate", "ratio", "verdict"));
     for (FigureChange change : comparison.changes()) {
       RatioInterval interval = change.interval();
@@ -48,6 +53,7 @@ public final class ComparisonPage {
     return Page.html("Rumbench: " + candidate + " against " + base,
         "<main>\n<header><p class=\"brand\">Rumbench</p><h1>"
         + Text.escape("Is " + candidate + " worse than " + base + "?") + "</h1></header>\n<section id=\"answer\">"
+        + unfinished.stream().map(each -> Page.paragraph("answer", each)).collect(Collectors.joining())
         + Page.paragraph("answer", "Verdict: " + comparison.summary() + ".") + IndexPage.details(comparison)
         + new Figures(false).plain(List.of(), new AnswerPicture("Ratios of the two runs", cards)::draw, table)
         + Page.paragraph("note", "Only significant changes are shaded; * has a note in the data table. " + RunComparison.rules()) + "</section>\n</main>\n");

@@ -159,7 +159,7 @@ public final class ReportPage {
     RunAnswer answer = WhatIf.answer(whole, studies);
     Optional<WhatIf> whatIf = WhatIf.of(whole);
     AnswerSection.Parts parts =
-        AnswerSection.html(view, answer, headlines(run), whatIf.map(WhatIfSection::advisedLines).orElse(""));
+        AnswerSection.html(whole, view, answer, headlines(run), whatIf.map(WhatIfSection::advisedLines).orElse(""));
     StringBuilder body = new StringBuilder(header(run)).append(parts.first());
     whatIf.ifPresent(each -> body.append(WhatIfSection.html(each)));
     boolean showsTimings = run.experiment().showsTimings();

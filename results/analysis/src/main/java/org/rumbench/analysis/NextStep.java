@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.VariantCells;
 
 /// The one command that a run's first screen suggests. A wrong value comes before an undecided pair.
 ///
@@ -16,13 +18,25 @@ import org.rumbench.result.RunRecord;
 /// @param experiment the built-in experiment that it runs; empty if it adds to the run's own command
 /// @param settings   those of its options that the run's own command lacks
 public record NextStep(String purpose, String command, String experiment, Map<String, String> settings) {
+  static final String RESUME = "./rumbench run --resume ";
+
   private static final String TAIL_LATENCY = "tail-latency";
   private static final String FIELD_COUNT = "workload.ycsb.fieldcount";
   private static final String FIELD_LENGTH = "workload.ycsb.fieldlength";
 
-  /// Empty if nothing is in doubt, or if no option of the run's command would help.
+  /// Empty if nothing is in doubt, or if no option of the run's command would help. A resume names the run by its id.
   public static Optional<NextStep> of(RunRecord run, RunAnswer answer) {
-    if (!run.provenance().commandLine().matches("(?s)\\./rumbench (run|rerun) .*")) {
+    return of(run, answer, run.id());
+  }
+
+  /// The same for a run whose `directory` is known. It is null for a copy that cannot be resumed.
+  public static Optional<NextStep> of(RunRecord whole, RunAnswer answer, @Nullable String directory) {
+    Optional<Unfinished> unfinished = Unfinished.of(whole);
+    if (unfinished.isPresent()) {
+      return unfinished.get().nextStep(directory);
+    }
+    RunRecord run = VariantCells.defaults(whole);
+    if (!isRepeatable(run)) {
       return Optional.empty();
     }
     Optional<NextStep> tails = UndecidedTails.sentence(run, answer.table()).flatMap(_ -> tailLatency(run));
@@ -35,6 +49,10 @@ public record NextStep(String purpose, String command, String experiment, Map<St
         .or(() -> tails)
         .or(() -> undecided(run, answer.table()).stream().filter(Undecided::isWhole)
             .flatMap(each -> adding(run, "to decide " + each.noun, each.remedy).stream()).findFirst());
+  }
+
+  static boolean isRepeatable(RunRecord run) {
+    return run.provenance().commandLine().matches("(?s)\\./rumbench (run|rerun) .*");
   }
 
   /// The remedies of warnings with one summary are taken together, or the command would end with that summary again.
@@ -121,8 +139,16 @@ public record NextStep(String purpose, String command, String experiment, Map<St
     return Stream.concat(Warning.lines(answer.warnings()).stream(), ofPairs).toList();
   }
 
-  /// The words before the command. `duration` is empty where nobody has planned it.
+  /// Whether it continues the run instead of starting a new one.
+  public boolean isResume() {
+    return command.startsWith(RESUME);
+  }
+
+  /// The words before the command. `duration` is empty where nobody has planned it. A resume has none.
   public String lead(String duration) {
+    if (isResume()) {
+      return "Next, " + purpose + ":";
+    }
     return "Next, " + purpose + (duration.isEmpty() ? " (--plan gives the duration):" : " (about " + duration + "):");
   }
 }

@@ -96,6 +96,12 @@ public record RunAnswer(
         + ": those latencies leave out compaction's CPU time, and throughput includes it.";
   }
 
+  /// This answer after a sentence that stands on a line of its own.
+  public RunAnswer after(String first) {
+    String both = (first + "\n" + sentence).strip();
+    return new RunAnswer(both, details, table, warnings, metrics, comparison, chart, study);
+  }
+
   /// The sentences, a line each.
   public String lines() {
     return sentence.replaceAll("\\. (?=[A-Z])", ".\n");

@@ -117,7 +117,8 @@ final class SweepSentence {
   }
 
   private String place(Stretch stretch) {
-    if (stretch.from == axis.values().firstKey() && stretch.to == axis.values().lastKey()) {
+    boolean spansAxis = stretch.from == axis.values().firstKey() && stretch.to == axis.values().lastKey();
+    if (spansAxis && Unfinished.of(run).isEmpty()) {
       return "at every point";
     }
     return "at " + (axis.unit().isEmpty() ? axis.name() + " " : "")

@@ -198,6 +198,11 @@ public record Cell(
     return !hasMark(MarkKind.PARTIAL) && !hasMark(MarkKind.FAILED) && !hasMark(MarkKind.NOT_APPLICABLE);
   }
 
+  /// Whether it has neither failed nor been interrupted, so that a resume keeps it.
+  public boolean isFinished() {
+    return !hasMark(MarkKind.PARTIAL) && !hasMark(MarkKind.FAILED);
+  }
+
   /// Returns the phase with the given name, if it ran.
   public Optional<Phase> phase(String name) {
     return phases.stream().filter(phase -> phase.name().equals(name)).findFirst();

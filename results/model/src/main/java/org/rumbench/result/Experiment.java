@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param timings false if its phases are too short for throughput and latency to be shown; otherwise absent.
 /// @param plan what the run was to do, as it was printed before it began, a line each; absent in older records.
 /// @param replacements the discarded measurements of disturbed repeats, in order; absent if there were none.
+/// @param plannedCells how many cells the run was to measure, without the floor; absent in older records.
 /// @param digest SHA-256 over this section without this field.
 public record Experiment(
     String name,
@@ -38,7 +39,18 @@ public record Experiment(
     @Nullable Boolean timings,
     @Nullable List<String> plan,
     @Nullable List<Replacement> replacements,
+    @Nullable Integer plannedCells,
     String digest) {
+  /// An experiment that does not say how many cells it planned.
+  public Experiment(
+      String name, String question, String description, List<String> designs, List<String> sweepKeys, int repeats,
+      @Nullable SortedMap<String, String> against, @Nullable List<Goal> goals, @Nullable List<String> figures,
+      @Nullable AnswerSpec answer, @Nullable SortedMap<String, String> labels, @Nullable Boolean timings,
+      @Nullable List<String> plan, @Nullable List<Replacement> replacements, String digest) {
+    this(name, question, description, designs, sweepKeys, repeats, against, goals, figures, answer, labels, timings,
+        plan, replacements, null, digest);
+  }
+
   /// An experiment without replacements.
   public Experiment(
       String name, String question, String description, List<String> designs, List<String> sweepKeys, int repeats,
@@ -77,6 +89,12 @@ public record Experiment(
     labels = labels == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     plan = plan == null ? null : List.copyOf(plan);
     replacements = replacements == null || replacements.isEmpty() ? null : List.copyOf(replacements);
+  }
+
+  /// This experiment with another number of planned cells, and without a valid digest.
+  public Experiment withPlannedCells(int count) {
+    return new Experiment(name, question, description, designs, sweepKeys, repeats, against, goals, figures, answer,
+        labels, timings, plan, replacements, count, "");
   }
 
   /// Whether summaries show throughput and latency.

@@ -33,5 +33,7 @@ public enum MarkCause {
   /// The host could not keep the time of an emulated disk.
   SLOW_HOST,
   /// A design exceeded its memory budget only after the warm-up.
-  AFTER_WARM_UP
+  AFTER_WARM_UP,
+  /// A cell failed because the host ran out of disk space or open files, or killed its process.
+  HOST_RESOURCES
 }

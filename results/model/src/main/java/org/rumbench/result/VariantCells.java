@@ -51,12 +51,19 @@ public final class VariantCells {
     return key.startsWith(KEY + ".");
   }
 
-  /// The run without its variants. For display only: the digest of the returned record is not valid.
+  /// The run without its variants. It lacks as many of its planned cells as the whole run does. For display only: the
+  /// digest of the returned record is not valid.
   public static RunRecord defaults(RunRecord run) {
     List<Cell> cells = run.cells().stream().filter(cell -> !isVariant(cell.sweep())).toList();
-    return cells.size() == run.cells().size()
-        ? run
-        : new RunRecord(run.schemaVersion(), run.id(), run.provenance(), run.experiment(), run.floor(), cells, "");
+    if (cells.size() == run.cells().size()) {
+      return run;
+    }
+    Integer planned = run.experiment().plannedCells();
+    int finishedVariants =
+        (int) run.cells().stream().filter(cell -> isVariant(cell.sweep()) && cell.isFinished()).count();
+    Experiment experiment =
+        planned == null ? run.experiment() : run.experiment().withPlannedCells(planned - finishedVariants);
+    return new RunRecord(run.schemaVersion(), run.id(), run.provenance(), experiment, run.floor(), cells, "");
   }
 
   /// The same for a stored run.

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.MicroComparison;
 import org.rumbench.analysis.RunComparison;
 import org.rumbench.analysis.SetupDifference;
+import org.rumbench.analysis.Unfinished;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.run.ComparisonTable;
 import org.rumbench.report.ComparisonPage;
@@ -83,11 +85,13 @@ final class CompareCommand implements Callable<Integer> {
     RunComparison comparison = isOfCounts
         ? RunComparison.ofCounts(first, second, isAll, varied)
         : RunComparison.of(first, second, isAll, varied);
+    PrintWriter out = spec.commandLine().getOut();
+    Unfinished.sentences(first, second).forEach(out::println);
+    out.flush();
     if (comparison.changes().isEmpty()) {
       throw new UserException(base + " and " + candidate + " have " + comparison.summary());
     }
-    writePage(first.id(), second.id(), comparison);
-    PrintWriter out = spec.commandLine().getOut();
+    writePage(() -> ComparisonPage.render(first, second, comparison));
     for (String key : varied) {
       SetupDifference change = new SetupDifference(
           key, first.provenance().configuration().get(key), second.provenance().configuration().get(key), false);
@@ -109,17 +113,17 @@ final class CompareCommand implements Callable<Integer> {
     RunComparison comparison = MicroComparison.of(first, second);
     UserException.require(!comparison.changes().isEmpty(),
         base + " and " + candidate + " have no score of the same benchmark with the same parameters");
-    writePage(first.id(), second.id(), comparison);
+    writePage(() -> ComparisonPage.render(first.id(), second.id(), comparison));
     PrintWriter out = spec.commandLine().getOut();
     out.print(ComparisonTable.render(first, second, comparison));
     out.flush();
     return status(comparison);
   }
 
-  private void writePage(String baseId, String candidateId, RunComparison comparison) throws IOException {
+  private void writePage(Supplier<String> page) throws IOException {
     if (output != null) {
       Files.createDirectories(output.toAbsolutePath().resolveSibling(""));
-      Files.writeString(output, ComparisonPage.render(baseId, candidateId, comparison));
+      Files.writeString(output, page.get());
     }
   }
 

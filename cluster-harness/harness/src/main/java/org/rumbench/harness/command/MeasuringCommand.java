@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.ShellWords;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Redaction;
@@ -133,7 +134,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
 
   /// One word for a shell: in quotes if it has blanks or characters that mean something there.
   static String typed(String word) {
-    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return ShellWords.quoted(word);
   }
 
   /// The verb and its arguments, without the options of this class.

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Unfinished;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.PackedPlugins;
@@ -96,8 +98,9 @@ final class ResultsCommand implements Runnable {
         for (Path run : new RunStore(store()).list()) {
           try {
             RunRecord record = RunStore.load(run).record();
-            System.out.printf(Locale.ROOT, "%-40s %s  %d cells  %s%n", record.id(), record.provenance().startTime(),
-                record.cells().size(), record.experiment().question());
+            System.out.printf(Locale.ROOT, "%-40s %s  %d cells%s  %s%n", record.id(), record.provenance().startTime(),
+                record.cells().size(), Unfinished.of(record).isPresent() ? ", unfinished" : "",
+                record.experiment().question());
           } catch (IOException e) {
             onDamaged(String.valueOf(e.getMessage()));
           }
@@ -186,7 +189,11 @@ final class ResultsCommand implements Runnable {
     private boolean showsDetails;
 
     private String summary(StoredRun stored) {
-      String next = new ExperimentRun(Home.present(), "", System.out).nextStep(stored).map("\n"::concat).orElse("");
+      // An archive was unpacked into a temporary directory.
+      boolean isResumable = Stream.of(Path.of(run), store().resolve(run)).anyMatch(stored.directory()::equals)
+          && !RunArchive.isSummary(stored.directory());
+      String next = new ExperimentRun(Home.present(), "", System.out).nextStep(stored, isResumable)
+          .map("\n"::concat).orElse("");
       return showsDetails || CellSummary.of(stored.record()).size() <= MAX_DETAILED_ROWS
           ? RunText.render(stored) + next
           : RunText.firstScreen(stored) + next + "\n--details shows all tables.\n";

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.rumbench.analysis.Unfinished;
 import org.rumbench.harness.UserException;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunChecks;
@@ -33,7 +34,10 @@ final class VerifyCommand implements Callable<Integer> {
     if (!Files.isRegularFile(run.resolve(RunStore.RECORD_FILE))) {
       throw new UserException(run + " is not a run directory: it has no " + RunStore.RECORD_FILE);
     }
-    List<Violation> violations = RunChecks.verify(run, sound -> Studies.verify(sound.record()));
+    List<Violation> violations = RunChecks.verify(run, sound -> {
+      Unfinished.of(sound.record()).ifPresent(unfinished -> System.out.println(unfinished.sentence()));
+      return Studies.verify(sound.record());
+    });
     if (violations.isEmpty()) {
       String scope = RunArchive.isSummary(run) ? " (a summary: no histograms or event files to check)" : "";
       System.out.println("sound: " + name + scope);

@@ -31,6 +31,7 @@ import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Workload;
 
@@ -155,7 +156,11 @@ final class CellRunner implements AutoCloseable {
 
   private CellResult withStoreKept(CellRequest request, CellResult result) throws IOException {
     if (request.script().agesForOthers() && result.cell().isComplete()) {
-      stores.keep(result.cell(), Path.of(request.data()), directories.parentOfStores());
+      try {
+        stores.keep(result.cell(), Path.of(request.data()), directories.parentOfStores());
+      } catch (IOException e) {
+        throw IoFailures.in(directories.parentOfStores(), e);
+      }
     }
     return result;
   }
@@ -269,7 +274,7 @@ final class CellRunner implements AutoCloseable {
       }
     } catch (IOException e) {
       directories.dropData(data, settings); // After a full disk, the record needs the space.
-      throw e;
+      throw IoFailures.in(directories.parentOfStores(), e);
     }
     return new CellRequest(
         started, directories.pending().path().toString(), data.toString(), isInTurns ? 0 : cooldown.endMillis());
@@ -332,21 +337,41 @@ final class CellRunner implements AutoCloseable {
     if ((reason + lastLines).contains("direct buffer memory")) {
       reason += "; raise jvm.directMiB = " + cell.configuration().text("jvm.directMiB");
     }
+    // A full data.limitMiB is no fault of the host.
+    boolean isExhausted = EXHAUSTED.matcher(reason).find() && cell.configuration().longOf("data.limitMiB") == 0;
+    if (isExhausted) {
+      reason += "; the cell wrote to " + directories.places();
+    }
+    boolean isOfHost = isExhausted || (status == CellProcess.KILLED && abortReason.isEmpty() && ownReason.isEmpty());
+    Mark failure = isOfHost
+        ? new Mark(MarkKind.FAILED, MarkCause.HOST_RESOURCES, reason)
+        : withMoreMemory(new Mark(MarkKind.FAILED, reason), reason + lastLines, cell.configuration());
     tellFailure(id, reason);
     // A single line is part of the reason.
-    if (lastLines.size() != 1 || !reason.contains(lastLines.getFirst())) {
+    if (!isExhausted && (lastLines.size() != 1 || !reason.contains(lastLines.getFirst()))) {
       lastLines.forEach(line -> terminal.println("      | " + line));
     }
     if (result == null) {
-      return new CellResult(unmeasured(cell, new Mark(MarkKind.FAILED, reason)), List.of());
+      return new CellResult(unmeasured(cell, failure), List.of());
     }
-    if (ownReason.isPresent() && abortReason.isEmpty()) {
-      return result;
-    }
-    // The cause comes before the warnings that follow from it.
     List<Mark> marks = new ArrayList<>(result.cell().marks());
-    marks.addFirst(new Mark(MarkKind.FAILED, reason));
+    Optional<Mark> own = marks.stream().filter(mark -> mark.kind() == MarkKind.FAILED).findFirst();
+    if (own.isEmpty() || abortReason.isPresent()) {
+      // The cause comes before the warnings that follow from it.
+      marks.addFirst(failure);
+    } else if (failure.cause() != null || failure.remedy() != null) {
+      marks.set(marks.indexOf(own.get()), failure);
+    }
     return new CellResult(result.cell().withMarks(marks), result.timeline());
+  }
+
+  /// The failure with twice the memory as its remedy, if the JVM has `said` that it ran out.
+  private static Mark withMoreMemory(Mark failure, String said, Configuration settings) {
+    if (!said.contains("Java heap space") && !said.contains("direct buffer memory")) {
+      return failure;
+    }
+    String key = said.contains("Java heap space") ? "jvm.heapMiB" : "jvm.directMiB";
+    return failure.withRemedy(key, 2 * settings.longOf(key));
   }
 
   /// Why a cell has marked itself as failed.

@@ -122,7 +122,7 @@ record Checkpoint(
   }
 
   static boolean isFinished(Cell cell) {
-    return !cell.hasMark(MarkKind.PARTIAL) && !cell.hasMark(MarkKind.FAILED);
+    return cell.isFinished();
   }
 
   boolean hasFloor() {

@@ -2,7 +2,7 @@ package org.rumbench.harness.run;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.FileSystemException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.GoalGate;
 import org.rumbench.analysis.NextStep;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.analysis.Unfinished;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.cell.TimeForecast;
@@ -58,6 +59,9 @@ public final class ExperimentRun {
   public static final int OVERLOADED = 3;
   /// Stopped by the user.
   public static final int INTERRUPTED = 130;
+
+  private static final String INTERRUPTION =
+      "interrupted: the results hold what was measured until then, marked PARTIAL";
 
   private final Home home;
   private final String commandLine;
@@ -167,6 +171,7 @@ public final class ExperimentRun {
     RunRecord candidate = Studies.complete(Objects.requireNonNull(result)).record();
     RunComparison comparison = RunComparison.of(base, candidate);
     terminal.println();
+    Unfinished.sentences(base, candidate).forEach(terminal::println);
     start.compareSetup(candidate.provenance()).forEach(terminal::println);
     terminal.print(ComparisonTable.render(base, candidate, comparison));
     return comparison.isWorse() ? FAILED : status;
@@ -214,7 +219,7 @@ public final class ExperimentRun {
       PendingRun pending = directories.pending();
       pending.write(RunInputs.FILE, start.inputs());
       Floor floor = checkpoint == null ? probe(directories, hosts.isEmpty()) : checkpoint.run().record().floor();
-      RunFlow.Saving saving = measured -> pending.save(assembly.record(measured, floor), measured.timeline());
+      RunFlow.Saving saving = measured -> save(directories, assembly.record(measured, floor), measured);
       RunFlow running = new RunFlow(plan, start.rates(), launcher, directories, stores, terminal, progress, saving);
       if (checkpoint != null) {
         checkpoint.copyTo(pending);
@@ -224,7 +229,18 @@ public final class ExperimentRun {
       if (checkpoint != null) {
         checkpoint.onSaved(pending);
       }
-      return measure(start, pending, saving, running, checkpoint);
+      return measure(start, directories, saving, running, checkpoint);
+    } catch (IOException | UncheckedIOException e) {
+      String places = RunDirectories.places(RunDirectories.plannedData(plan), target.toAbsolutePath());
+      throw new UserException(IoFailures.line(e, places).orElseThrow(), FAILED);
+    }
+  }
+
+  private static void save(RunDirectories directories, RunRecord record, RunFlow measured) throws IOException {
+    try {
+      directories.pending().save(record, measured.timeline());
+    } catch (IOException e) {
+      throw IoFailures.in(directories.parentOfResults(), e);
     }
   }
 
@@ -245,8 +261,9 @@ public final class ExperimentRun {
 
   /// Runs the cells and publishes what they measured, all of it or, when something else fails, what was safe by then.
   private int measure(
-      RunStart start, PendingRun pending, RunFlow.Saving saving, RunFlow running, @Nullable Checkpoint checkpoint)
-      throws IOException, InterruptedException {
+      RunStart start, RunDirectories directories, RunFlow.Saving saving, RunFlow running,
+      @Nullable Checkpoint checkpoint) throws IOException, InterruptedException {
+    PendingRun pending = directories.pending();
     flow = running;
     if (isInterrupted) {
       running.interrupt();
@@ -255,15 +272,16 @@ public final class ExperimentRun {
       running.run();
       saving.save(running);
     } catch (IOException | RuntimeException | Error e) {
-      if (pending.saved().record().cells().isEmpty()) {
+      Optional<String> ofIo = IoFailures.line(e, directories.places());
+      if (ofIo.isEmpty() && pending.saved().record().cells().isEmpty()) {
         throw e;
       }
-      tell(start, published(pending, checkpoint), running);
-      terminal.println("FAILED before the end: " + reason(e) + "; the results hold what was measured until then");
+      String reason = ofIo.orElse(Objects.requireNonNullElse(e.getMessage(), e.toString()));
+      tell(start, published(pending, checkpoint), running, "FAILED before the end: " + reason);
       return FAILED;
     }
     StoredRun stored = published(pending, checkpoint);
-    tell(start, stored, running);
+    tell(start, stored, running, running.isInterrupted() ? INTERRUPTION : null);
     if (running.isInterrupted()) {
       return INTERRUPTED;
     }
@@ -285,12 +303,6 @@ public final class ExperimentRun {
     return stored;
   }
 
-  private static String reason(Throwable e) {
-    return e instanceof FileSystemException failure && failure.getReason() != null
-        ? failure.getFile() + ": " + failure.getReason()
-        : String.valueOf(e.getMessage() == null ? e : e.getMessage());
-  }
-
   private Floor probe(RunDirectories directories, boolean hasDataHere) throws IOException, InterruptedException {
     if (!launcher.probesMachine()) {
       return Floor.of(null, null, List.of(), List.of());
@@ -308,21 +320,26 @@ public final class ExperimentRun {
     return Floor.of(null, null, probes, List.of());
   }
 
-  private void tell(RunStart start, StoredRun stored, RunFlow running) throws IOException {
+  /// `earlyEnd` says why the run ended before its plan did, if so.
+  private void tell(RunStart start, StoredRun stored, RunFlow running, @Nullable String earlyEnd) throws IOException {
+    boolean hasAllCells = Unfinished.of(stored.record()).isEmpty();
     terminal.println();
     terminal.print(isBrief ? RunText.firstScreen(stored) : RunText.render(stored));
     running.failures().forEach(line -> terminal.println("FAILED " + line));
-    if (running.isInterrupted()) {
-      terminal.println("interrupted: the results hold what was measured until then, marked PARTIAL");
-      if (stored.record().cells().stream().allMatch(cell -> cell.drivers() == null)) {
-        terminal.println("finish it with ./rumbench run --resume " + stored.directory());
+    if (earlyEnd != null) {
+      terminal.println(earlyEnd);
+      // The floor may still be missing.
+      if (hasAllCells && stored.record().cells().stream().allMatch(cell -> cell.drivers() == null)) {
+        terminal.println("finish it with " + Unfinished.resumeCommand(stored.record(), stored.directory().toString()));
       }
     }
     new PreparedDirectory(stored.directory()).find().ifPresent(kept -> terminal.println("prepared stores stay in "
         + kept + " for --resume; ./rumbench leftovers --remove " + stored.directory().toAbsolutePath().getParent()
         + " deletes them"));
-    String next = RunText.wrap(start.plan().experiment().next(), RunText.TABLE_COLUMNS)
-        + (running.isInterrupted() ? "" : RunText.nextStep(stored, step -> duration(start::planned, step)).orElse(""));
+    String next = hasAllCells ? RunText.wrap(start.plan().experiment().next(), RunText.TABLE_COLUMNS) : "";
+    if (earlyEnd == null || !hasAllCells) {
+      next += RunText.nextStep(stored, true, step -> duration(start::planned, step)).orElse("");
+    }
     terminal.print(next.isEmpty() ? "" : "\n" + next + "\n");
     terminal.println("results " + stored.directory());
     if (isBrief) {
@@ -334,8 +351,9 @@ public final class ExperimentRun {
   }
 
   /// The next step after a stored run, if there is one.
-  public Optional<String> nextStep(StoredRun stored) {
-    return RunText.nextStep(stored, step -> duration(() -> RunOrigin.of(stored).plan(home, null, Map.of()), step));
+  public Optional<String> nextStep(StoredRun stored, boolean isResumable) {
+    return RunText.nextStep(
+        stored, isResumable, step -> duration(() -> RunOrigin.of(stored).plan(home, null, Map.of()), step));
   }
 
   /// Empty if the step cannot be planned here.

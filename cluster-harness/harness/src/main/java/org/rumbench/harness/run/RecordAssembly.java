@@ -132,7 +132,7 @@ final class RecordAssembly {
             labels.isEmpty() ? null : labels,
             plan.showsTimings() ? null : Boolean.FALSE,
             Stream.of(planLines, hosts, flow.chosenRates().lines(), notices).flatMap(List::stream).toList(),
-            flow.replacements(), "");
+            flow.replacements(), plan.cells().size(), "");
     Floor floor = floor(flow, initial).withDriverCosts(flow.driverCosts());
     return RunRecord.sealed(id, provenance, experiment, floor, cellsAsRead(flow));
   }

@@ -6,6 +6,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.analysis.DetailCsv;
@@ -54,8 +55,12 @@ public final class Reports {
     try {
       write(pending.saved(), pending.path());
     } catch (IOException | RuntimeException | Error e) {
-      terminal.println("FAILED to write the report: " + e + "; ./rumbench report regenerates it from the results");
-      Files.deleteIfExists(pending.path().resolve(RunStore.REPORT_FILE));
+      String reason = IoFailures.line(e, pending.target().toString()).orElse(e.toString());
+      terminal.println("FAILED to write the report: " + reason + "; ./rumbench report regenerates it from the results");
+      // Any of them may have been cut off.
+      for (String name : List.of(RunStore.REPORT_FILE, RunStore.SUMMARY_FILE, RunStore.PERCENTILES_FILE)) {
+        Files.deleteIfExists(pending.path().resolve(name));
+      }
     }
   }
 }

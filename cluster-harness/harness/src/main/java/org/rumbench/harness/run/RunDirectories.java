@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -332,6 +333,20 @@ final class RunDirectories implements AutoCloseable {
   /// A directory that outlives the run's data, on their file system.
   Path parentOfStores() {
     return isDataOurs ? data.resolve("..").normalize() : data;
+  }
+
+  /// The directory that holds the run's own.
+  Path parentOfResults() {
+    return Objects.requireNonNull(pending.target().toAbsolutePath().getParent());
+  }
+
+  /// Where the run writes, for a failure that names no file.
+  String places() {
+    return places(parentOfStores(), parentOfResults());
+  }
+
+  static String places(Path data, Path results) {
+    return data + " (data) or " + results + " (results)";
   }
 
   /// An empty directory for the data of one cell. Each of its [NodeDirectories] gets one of the same name.

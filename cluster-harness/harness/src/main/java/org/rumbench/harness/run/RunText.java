@@ -18,6 +18,7 @@ import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Unfinished;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warning;
 import org.rumbench.analysis.Warnings;
@@ -85,9 +86,10 @@ public final class RunText {
   }
 
   /// The next step in two lines, if there is one. `duration` plans it, and may return an empty text.
-  public static Optional<String> nextStep(StoredRun stored, Function<NextStep, String> duration) {
+  public static Optional<String> nextStep(StoredRun stored, boolean isResumable, Function<NextStep, String> duration) {
     StoredRun run = Studies.complete(stored);
-    return NextStep.of(VariantCells.defaults(run.record()), WhatIf.answer(run.record(), Studies.views(run)))
+    String directory = isResumable ? stored.directory().toString() : null;
+    return NextStep.of(run.record(), WhatIf.answer(run.record(), Studies.views(run)), directory)
         .map(step -> wrap(step.lead(duration.apply(step)), TABLE_COLUMNS) + "  " + step.command() + "\n");
   }
 
@@ -109,7 +111,8 @@ public final class RunText {
     RunRecord run = Studies.complete(stored).record();
     StudyView.MetricTable table =
         new StudyView.MetricTable("All metrics", CellSummary.of(run), MetricCatalogue.of(run));
-    return table(table, metric -> metric.key() + table.heading(metric).substring(metric.title().length()));
+    return Unfinished.of(run).map(unfinished -> unfinished.sentence() + "\n").orElse("")
+        + table(table, metric -> metric.key() + table.heading(metric).substring(metric.title().length()));
   }
 
   /// The definitions of metrics.

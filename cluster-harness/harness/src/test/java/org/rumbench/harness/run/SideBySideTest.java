@@ -141,7 +141,7 @@ class SideBySideTest {
     BufferedReader lines = process.inputReader(UTF_8);
     awaitStart(lines, "bitcask_point=ageing_r1");
     process.toHandle().destroy();
-    assertThat(lines.lines().toList()).anyMatch(line -> line.startsWith("finish it with"));
+    assertThat(lines.lines().toList()).anyMatch(line -> line.startsWith("  ./rumbench run --resume "));
     process.waitFor();
     RunRecord interrupted = verified("run");
     assertThat(interrupted.cell("faulty_point=ageing_r1").hasMark(MarkKind.PARTIAL)).isTrue();

@@ -15,6 +15,7 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunWarnings;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Unfinished;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.analysis.whatif.VariantRow.Standing;
 import org.rumbench.result.Cell;
@@ -111,7 +112,13 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
   }
 
   /// The answer of any run. If it has variants, their [#finding] leads, and the answer for the defaults follows.
+  /// That of an unfinished run says so first.
   public static RunAnswer answer(RunRecord run, List<StudyView> studies) {
+    RunAnswer answer = ofMeasuredCells(run, studies);
+    return Unfinished.of(run).map(unfinished -> answer.after(unfinished.sentence())).orElse(answer);
+  }
+
+  private static RunAnswer ofMeasuredCells(RunRecord run, List<StudyView> studies) {
     RunAnswer plain = RunAnswer.of(run, studies);
     String timings = run.experiment().showsTimings() ? "" : "Throughput and latency were not compared. ";
     String defaults = CellSummary.of(VariantCells.defaults(run)).size() > 1

@@ -1,0 +1,110 @@
+package org.rumbench.analysis;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.RunRecord;
+
+/// A run that has finished fewer cells than it planned: how it says so, and what would finish it.
+public final class Unfinished {
+  private static final Pattern PLUGINS = Pattern.compile(" --plugins ('[^']*'|\\S+)");
+
+  private final RunRecord run;
+  private final long finishedCells;
+  private final int plannedCells;
+  private final List<Cell> failed;
+
+  private Unfinished(RunRecord run, long finishedCells, int plannedCells) {
+    this.run = run;
+    this.finishedCells = finishedCells;
+    this.plannedCells = plannedCells;
+    this.failed = run.cells().stream().filter(cell -> cell.hasMark(MarkKind.FAILED)).toList();
+  }
+
+  /// Empty for a finished run, and for an older record that does not say how many cells it planned.
+  public static Optional<Unfinished> of(RunRecord run) {
+    long finished = run.cells().stream().filter(Cell::isFinished).count();
+    return Optional.ofNullable(run.experiment().plannedCells()).filter(planned -> finished < planned)
+        .map(planned -> new Unfinished(run, finished, planned));
+  }
+
+  /// The sentence that comes before everything else about the run.
+  public String sentence() {
+    return "Unfinished: " + counts();
+  }
+
+  /// A sentence for each of two compared runs that is unfinished.
+  public static List<String> sentences(RunRecord base, RunRecord candidate) {
+    return Stream.concat(
+        of(base).map(each -> "The base is unfinished: " + each.counts()).stream(),
+        of(candidate).map(each -> "The candidate is unfinished: " + each.counts()).stream()).toList();
+  }
+
+  private String counts() {
+    return finishedCells + " of " + plannedCells + (plannedCells == 1 ? " cell" : " cells") + " finished"
+        + (failed.isEmpty() ? "." : ", and " + failed.size() + " failed.");
+  }
+
+  /// A resume keeps the settings, so it is the step only if no cell failed or the host made one fail. `directory` is
+  /// null for a copy that cannot be resumed.
+  Optional<NextStep> nextStep(@Nullable String directory) {
+    Remedy remedy = Remedy.merged(failed.stream().flatMap(this::remedies).toList());
+    String command = run.provenance().commandLine();
+    if (!remedy.settings().isEmpty()) {
+      return anew("to address the failure in a new run", remedy.addedTo(command), remedy.settings());
+    }
+    Optional<Mark> ofHost = failed.stream().flatMap(Unfinished::failures)
+        .filter(mark -> mark.cause() == MarkCause.HOST_RESOURCES).findFirst();
+    if (!failed.isEmpty() && ofHost.isEmpty()) {
+      Cell first = failed.getFirst();
+      String reason = failures(first).findFirst().orElseThrow().reason().lines().findFirst().orElse("");
+      return anew("fix the failure of " + first.id() + " (" + reason + "), and run again", command, Map.of());
+    }
+    if (directory == null || isOfDrivers()) {
+      return anew("to measure all cells in a new run", command, Map.of());
+    }
+    String purpose =
+        "to finish the run" + (ofHost.isPresent() ? " once the host has the resources that it lacked" : "");
+    return Optional.of(new NextStep(purpose, resumeCommand(run, directory), "", Map.of()));
+  }
+
+  private Stream<Remedy> remedies(Cell cell) {
+    Remedies remedies = new Remedies(run);
+    Stream<Remedy> ofOverload = cell.marks().stream().filter(mark -> mark.kind() == MarkKind.OVERLOADED)
+        .flatMap(mark -> Stream.ofNullable(mark.phase())).map(remedies::lowerRate);
+    List<Remedy> lowerRates = ofOverload.filter(each -> !each.settings().isEmpty()).toList();
+    // A larger heap would only hold a longer queue.
+    return lowerRates.isEmpty() ? failures(cell).flatMap(mark -> remedies.stored(mark).stream()) : lowerRates.stream();
+  }
+
+  private static Stream<Mark> failures(Cell cell) {
+    return cell.marks().stream().filter(mark -> mark.kind() == MarkKind.FAILED);
+  }
+
+  private boolean isOfDrivers() {
+    return run.provenance().commandLine().matches("(?s)\\./rumbench (drive|merge) .*")
+        || run.cells().stream().anyMatch(cell -> cell.drivers() != null);
+  }
+
+  private Optional<NextStep> anew(String purpose, String command, Map<String, String> settings) {
+    return Optional.of(new NextStep(purpose, command, "", settings)).filter(_ -> NextStep.isRepeatable(run));
+  }
+
+  /// The command that resumes a run. It names the plugins and `data.dir`, which a resume never takes from a record.
+  public static String resumeCommand(RunRecord run, String directory) {
+    String data = run.provenance().configuration().getOrDefault("data.dir", "-");
+    return NextStep.RESUME + ShellWords.quoted(directory)
+        + PLUGINS.matcher(run.provenance().commandLine()).results()
+            .map(MatchResult::group).collect(Collectors.joining())
+        + (data.equals("-") ? "" : " --set " + ShellWords.quoted("data.dir=" + data));
+  }
+}
