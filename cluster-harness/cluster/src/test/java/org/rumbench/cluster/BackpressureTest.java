@@ -13,6 +13,7 @@ import org.rumbench.cluster.TestCluster.Result;
 import org.rumbench.cluster.client.ClientOperation;
 import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.message.PageReader;
 import org.rumbench.cluster.net.Connection;
 import org.rumbench.cluster.replica.LaneTask;
 import org.rumbench.cluster.replica.Lanes;
@@ -90,6 +91,31 @@ class BackpressureTest {
     cluster.runtime.runFor(SECOND / 1_000);
 
     assertThat(running(cluster)).as("pages of 500 kB in 32 MiB").isBetween(60, 70);
+  }
+
+  @Test
+  void aScanTakesTheBufferThatAnotherReleased() {
+    TestCluster cluster = loaded(1);
+    ClientOperation first = ended(cluster, new ClientOperation().scan(KEY, 0, 0, 50));
+    PageReader firstRecords = first.records();
+    assertThat(firstRecords.next()).isTrue();
+    byte[] buffer = firstRecords.buffer().byteArray();
+
+    first.releaseRecords();
+    ClientOperation second = ended(cluster, new ClientOperation().scan(KEY, 0, 0, 3));
+
+    assertThat(first.records().next()).isFalse();
+    assertThat(second.recordCount()).isEqualTo(3);
+    assertThat(second.records().buffer().byteArray()).isSameAs(buffer);
+    assertThat(ended(cluster, first.scan(KEY, 0, 0, 7)).recordCount()).isEqualTo(7);
+    assertThat(second.recordCount()).isEqualTo(3);
+  }
+
+  private static ClientOperation ended(TestCluster cluster, ClientOperation operation) {
+    boolean[] isDone = new boolean[1];
+    cluster.runtime.deliver("client", 0, "submit", () -> cluster.client().submit(operation, _ -> isDone[0] = true));
+    assertThat(cluster.runtime.runUntil(() -> isDone[0], SECOND)).isTrue();
+    return operation;
   }
 
   @Test

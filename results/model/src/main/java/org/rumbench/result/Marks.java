@@ -3,6 +3,7 @@ package org.rumbench.result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The marks that follow from a cell's own figures; the others (disturbance, failure, interruption) are the harness's.
@@ -63,8 +64,16 @@ public final class Marks {
         ? String.format(Locale.ROOT, "phase %s achieved %.0f of %.0f operations per second", phase.name(),
             phase.achievedOperationsPerSecond(), phase.targetOperationsPerSecond())
         : String.format(Locale.ROOT,
-            "phase %s answered %,d of %,d operations before its schedule ended; choose a lower rate",
-            phase.name(), inTime, phase.offeredOperations());
+            "phase %s answered %,d of %,d operations before its schedule ended (%s); choose a lower rate",
+            phase.name(), inTime, phase.offeredOperations(), rates(phase));
+  }
+
+  /// The offered rate of an open loop, and the rate at which it answered until its schedule ended.
+  public static String rates(Phase phase) {
+    double offered = Objects.requireNonNull(phase.targetOperationsPerSecond());
+    double answered =
+        offered * Objects.requireNonNull(phase.answeredInWindow()) / Math.max(1, phase.offeredOperations());
+    return String.format(Locale.ROOT, "%,.0f op/s offered, %,.0f answered", offered, answered);
   }
 
   /// Whether replica writes went wrong, or client writes of unknown outcome did not reach every replica, and no declared

@@ -12,6 +12,7 @@ import org.rumbench.analysis.PhaseNames;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.result.Marks;
 import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.runtime.Completion;
@@ -119,11 +120,13 @@ record PhaseRunner(
     assembly.result(sampler, true).write(Path.of(order.output()), order.id());
   }
 
-  private static String remarks(Phase phase) {
+  private String remarks(Phase phase) {
     long errors = phase.operations().stream().mapToLong(OperationCount::errors).sum();
     long missing = phase.notOkOperations() - errors;
     long absent = phase.operations().stream().mapToLong(OperationCount::absent).sum() - missing;
-    return (errors == 0 ? "" : "  " + errors + " failed")
+    boolean isBehind = phase.isMeasured() && phase.isOverloaded() && !order.isSideBySide();
+    return (isBehind ? "  fell behind: " + Marks.rates(phase) : "")
+        + (errors == 0 ? "" : "  " + errors + " failed")
         + (missing == 0 ? "" : "  " + missing + " unexpectedly not found")
         + (absent == 0 ? "" : "  " + absent + " not found (deleted, expired or not yet inserted)");
   }

@@ -17,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunStore;
 
@@ -46,6 +48,27 @@ class HeavyLoadRunTest {
         "ladder.steps=common", "rate.base=70000", "run.seconds=1");
 
     assertThat(cell.phases()).anyMatch(Phase::isOverloaded);
+  }
+
+  /// The heap is too small for a scan's buffer of 8 KiB in each of the operations.
+  @Test
+  void anOpenLoopAtItsBoundEndsAsOverloadedWithBothRates() throws IOException {
+    Path file = Files.writeString(directory.resolve("overload.yaml"), """
+        designs: [bitcask]
+        settings:
+          target: simulated
+          floor: false
+          cpu.taskMicros: 100
+          jvm.heapMiB: 320
+          cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}
+          workload: {spec: c, records: 1000, overwrites: 0}
+          ladder: {target: 50ms}
+        phases: [{name: run, arrival: uniform, rate: 150000, seconds: 1, inFlight: 40000}]
+        """);
+    Cell cell = run(file.toString());
+
+    assertThat(cell.marks()).filteredOn(mark -> mark.kind() == MarkKind.OVERLOADED).singleElement()
+        .extracting(Mark::reason).asString().containsPattern("1[45].,... op/s offered, [0-9,]{3,6} answered");
   }
 
   @Test
