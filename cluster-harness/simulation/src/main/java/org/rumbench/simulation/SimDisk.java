@@ -66,7 +66,8 @@ final class SimDisk {
   /// What the power cut itself does on the medium takes no time.
   private void charge(long nanos) {
     if (disk.isAlive()) {
-      runtime.charge(nanos * slowness);
+      runtime.charge(nanos); // The cached call is CPU time; only a slow disk makes it wait.
+      runtime.block(nanos * (slowness - 1));
     }
   }
 

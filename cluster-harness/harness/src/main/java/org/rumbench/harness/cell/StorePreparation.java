@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
@@ -21,6 +22,7 @@ import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.targets.EngineTarget;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.harness.targets.SimulatedCpu;
 import org.rumbench.result.Phase;
 import org.rumbench.runtime.Completion;
 import org.rumbench.storage.LedgerSnapshot;
@@ -170,6 +172,8 @@ final class StorePreparation implements AutoCloseable {
   private List<PhaseResult> runSteps(String name, List<Step> steps, WarmUpPacer pacer) {
     MeasuredTarget target = runner.stage().target();
     List<PhaseResult> results = new ArrayList<>();
+    // The throughput of the warm-up is no result.
+    Optional<SimulatedCpu> cpu = SimulatedCpu.watch(runner.stage().time()).filter(_ -> name.equals(Phase.LOAD));
     for (int index = 0; index < steps.size(); index++) {
       Step step = steps.get(index);
       if (!runner.isStopped()) {
@@ -178,6 +182,9 @@ final class StorePreparation implements AutoCloseable {
         }
         target.meet("the start of phase " + name, runner::isStopped);
         results.addAll(runStep(name, step, pacer));
+        if (index == steps.size() - 1) {
+          cpu.flatMap(each -> each.mark(name)).ifPresent(assembly::mark);
+        }
       }
       if (script.forcesFlushes() || step.kind() == Kind.LOAD || index == steps.size() - 1) {
         runner.settleAfter(name);

@@ -29,6 +29,10 @@ final class VirtualTime implements CellTime {
     this.loop = new EnvironmentLoop(runtime.environment(DRIVER));
   }
 
+  SimRuntime runtime() {
+    return runtime;
+  }
+
   @Override
   public DriverLoop loop() {
     return loop;

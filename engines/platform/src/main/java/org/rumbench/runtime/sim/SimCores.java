@@ -3,6 +3,7 @@ package org.rumbench.runtime.sim;
 /// The CPU cores of one machine: first come, first served, without preemption.
 final class SimCores {
   private final long[] busyUntilNanos;
+  private long usedNanos;
 
   SimCores(int count) {
     busyUntilNanos = new long[count];
@@ -17,6 +18,12 @@ final class SimCores {
       }
     }
     busyUntilNanos[first] = Math.max(nowNanos, busyUntilNanos[first]) + workNanos;
+    usedNanos += workNanos;
     return busyUntilNanos[first];
+  }
+
+  /// The CPU time of the mean core so far.
+  long meanUsedNanos() {
+    return usedNanos / busyUntilNanos.length;
   }
 }

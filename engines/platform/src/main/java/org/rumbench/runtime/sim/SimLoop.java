@@ -10,6 +10,7 @@ final class SimLoop extends SimActor {
   private final @Nullable SimProcess process;
   private final PriorityQueue<SimEvent> pending = new PriorityQueue<>();
   private long busyUntilNanos;
+  private long cpuNanos;
 
   /// The loop of `process`, or of the world when null.
   SimLoop(SimRuntime runtime, @Nullable SimProcess process) {
@@ -19,6 +20,11 @@ final class SimLoop extends SimActor {
 
   void add(SimEvent event) {
     pending.add(event);
+  }
+
+  /// The CPU time of its tasks so far, without their waits.
+  long cpuNanos() {
+    return cpuNanos;
   }
 
   @Override
@@ -46,6 +52,7 @@ final class SimLoop extends SimActor {
     try {
       event.task.run();
     } finally {
+      cpuNanos += runtime.taskCpuNanos();
       if (runtime.hasSteps()) {
         busyUntilNanos = NEVER;
         runtime.play(endNanos -> {

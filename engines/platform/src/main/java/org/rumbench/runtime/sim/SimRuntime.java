@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -50,6 +52,8 @@ public final class SimRuntime {
   private boolean hasTimedSlices;
   private long nowNanos;
   private long chargedNanos;
+  /// The part of `chargedNanos` that is no CPU time.
+  private long blockedNanos;
   private long sequences;
   private boolean isInside;
   private @Nullable SimProcess inside;
@@ -174,6 +178,26 @@ public final class SimRuntime {
     } else {
       nowNanos += nanos;
     }
+  }
+
+  /// As [#charge], for time that a task waits for a disk, and that [#cpuNanos] leaves out of its thread's.
+  public void block(long nanos) {
+    charge(nanos);
+    blockedNanos += nanos;
+  }
+
+  /// The CPU time so far of each living owner's loop, and of the mean core of each machine that has [#setCores]. The
+  /// keys are names for a reader, such as `the thread of node-3`.
+  public SortedMap<String, Long> cpuNanos() {
+    SortedMap<String, Long> used = new TreeMap<>();
+    living.forEach((owner, process) -> used.put("the thread of " + owner, process.loop().cpuNanos()));
+    cores.forEach((owner, own) -> used.put("the cores of " + owner, own.meanUsedNanos()));
+    return used;
+  }
+
+  /// The CPU time of the running task so far, with its fixed cost.
+  long taskCpuNanos() {
+    return chargedNanos - blockedNanos + options.taskNanos();
   }
 
   /// Runs an event of the simulated hardware at a time, outside every task. The handler must not charge.
@@ -328,6 +352,7 @@ public final class SimRuntime {
     isInside = true;
     inside = process;
     chargedNanos = 0;
+    blockedNanos = 0;
     trace.add(nowNanos);
     if (process != null) {
       trace.add(process.name());

@@ -40,6 +40,18 @@ class SimRuntimeTest {
     }
   }
 
+  @Test
+  void cpuTimeLeavesOutWhatATaskWaits() {
+    SimRuntime runtime = new SimRuntime(1);
+    runtime.environment("node").scheduler().execute(() -> {
+      runtime.charge(1_000);
+      runtime.block(50_000);
+    });
+    runtime.runUntilIdle();
+
+    assertThat(runtime.cpuNanos()).containsEntry("the thread of node", 1_000 + SimOptions.DEFAULT.taskNanos());
+  }
+
   private static Job job(String name, java.util.function.Supplier<Step> step) {
     return new Job() {
       @Override
