@@ -26,6 +26,13 @@ public final class MissingValue {
     if (metric.isSpoiltIn(cell)) {
       return Optional.of("ran side by side");
     }
+    if (metric.isLatency() && cell.studyResults().containsKey("ladder")
+        && cell.phase(OfferedRate.phaseOf(metric)).isEmpty()) {
+      // A ladder skips the steps above one that was not sustained.
+      return cell.hasMark(MarkKind.OVERLOADED)
+          ? Optional.of("rate too high")
+          : Optional.of("backlog grows").filter(_ -> cell.hasMark(MarkKind.GROWING_BACKLOG));
+    }
     if (metric.isLatency()) {
       return summary.warnings(metric).contains(MarkKind.OVERLOADED)
           ? Optional.of("rate too high")

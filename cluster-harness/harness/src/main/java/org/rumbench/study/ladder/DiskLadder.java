@@ -150,14 +150,24 @@ final class DiskLadder {
     Map<String, String> defaults = new TreeMap<>(Map.of(STEPS.name(), OWN, OVERWRITES.name(), COMMON_OVERWRITES,
         PROBE + ".seconds", Long.toString(Math.max(2, Math.round(PROBE_PASSES * nodeBytes / fullBytesPerSecond())))));
     if (!Concurrency.asksForThreads(settings)) {
-      long inFlight = (long) Math.ceil(PROBE_IN_FLIGHT / Math.sqrt(PhaseWork.costInGets(spec, spec.mix())));
-      defaults.put(PROBE + ".inFlight", Long.toString(inFlight));
+      defaults.put(PROBE + ".inFlight", Long.toString(probeInFlight()));
     }
     if (Emulation.isOn(settings)) {
       defaults.putAll(
           Map.of(Emulation.DILATION.name(), DILATION, OVERWRITES.name(), DILATED_OVERWRITES, "floor", "false"));
     }
     return defaults;
+  }
+
+  /// Enough requests at once to fill the disk.
+  private long probeInFlight() {
+    return (long) Math.ceil(PROBE_IN_FLIGHT / Math.sqrt(PhaseWork.costInGets(spec, spec.mix())));
+  }
+
+  /// Whether the probe has so few requests in flight that its throughput may be the client's limit.
+  boolean hasWeakProbe() {
+    long inFlight = Concurrency.inFlight(settings, PhasePlan.named(PROBE));
+    return Math.max(inFlight, Concurrency.THREADS.in(settings)) < probeInFlight();
   }
 
   /// The given one, or else that of the reference store, with two significant digits.
@@ -167,11 +177,6 @@ final class DiskLadder {
     }
     double rate = BASE_UTILISATION * Math.min(referenceLoad(), MAX_OPERATIONS_PER_SECOND);
     return Math.max(1, BigDecimal.valueOf(rate).round(new MathContext(2)).doubleValue());
-  }
-
-  /// About the load at which the simulated CPU saturates.
-  double cpuLoad() {
-    return MAX_OPERATIONS_PER_SECOND / PhaseWork.costInGets(spec, spec.mix());
   }
 
   /// The load at which the reference store fills the disk.
@@ -189,11 +194,15 @@ final class DiskLadder {
     return Math.min(device.readIops() / (reads + bytes / REQUEST_BYTES), bytesPerSecond() / bytes);
   }
 
-  /// The duration in the plan. After a probe it is a forecast, which no rate that is chosen later changes.
-  long plannedSeconds(PhasePlan phase) {
-    if (!hasProbe()) {
-      return seconds(phase, CommonRate.of(settings, phase, baseRate()));
-    }
+  /// The duration in the plan.
+  private long plannedSeconds(PhasePlan phase) {
+    return hasProbe() && settings.doubleOf(phase.name() + ".rate") == 0
+        ? forecastSeconds(phase)
+        : seconds(phase, CommonRate.of(settings, phase, baseRate()));
+  }
+
+  /// The duration of a step whose rate follows from a probe. No rate that is chosen or recorded later changes it.
+  long forecastSeconds(PhasePlan phase) {
     String share = CommonRate.applies(settings, phase) ? CommonRate.SHARE : ".rateShare";
     return seconds(phase, settings.doubleOf(phase.name() + share) * CommonRate.FORECAST.in(settings));
   }

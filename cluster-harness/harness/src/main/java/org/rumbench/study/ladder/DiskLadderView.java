@@ -57,7 +57,7 @@ final class DiskLadderView {
 
   static StudyView of(List<CellSummary> summaries) {
     List<CellSummary> measured = summaries.stream().filter(each -> each.shown().isComplete()).toList();
-    if (measured.stream().anyMatch(each -> each.estimate(LOAD).isPresent())) {
+    if (measured.stream().anyMatch(each -> each.estimate(LOAD).isPresent() || shortfall(each).isPresent())) {
       return ofLoads(summaries, measured);
     }
     boolean isOneStep = measured.stream().allMatch(DiskLadderView::hasOnlyCommonStep);
@@ -73,7 +73,7 @@ final class DiskLadderView {
   private static StudyView ofLoads(List<CellSummary> summaries, List<CellSummary> measured) {
     List<StudyView.Block> blocks = new ArrayList<>(curves(measured));
     blocks.add(new StudyView.MetricTable("The load that fills the disk, and the common step", summaries, LOAD_COLUMNS));
-    blocks.add(new StudyView.Labels("limited by", each -> loadOf(each).map(load -> load.limit().words()).orElse("")));
+    blocks.add(new StudyView.Labels("limited by", DiskLadderView::limitedBy));
     blocks.add(LadderView.steps(measured));
     blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of(
         "Offered rates, which are lower bounds unless a step was overloaded", summaries,
@@ -83,12 +83,31 @@ final class DiskLadderView {
     List<CellSummary> firstPoint =
         measured.stream().filter(each -> each.sweep().equals(measured.getFirst().sweep())).toList();
     String finding = values(firstPoint, LOAD, "op/s that fill the disk")
-        + (firstPoint.stream().anyMatch(each -> lowerLimit(each).isPresent())
+        + (firstPoint.stream().anyMatch(each -> lowerLimit(each).isPresent() && shortfall(each).isEmpty())
             ? " A design that saturates before its disk cannot reach the load in the table." : "")
+        + shortfalls(measured.stream().filter(each -> !firstPoint.contains(each)).toList())
         + LadderView.caveat(measured, "Measured at a short step, because the common one was too high",
             each -> loadOf(each).filter(load -> !load.step().phase().name().equals(Phase.RUN)).isPresent())
         + SlowReads.sentence(firstPoint) + scale(measured) + setUp(measured);
     return new StudyView(LadderStudy.NAME, LadderView.TITLE, finding, true, blocks);
+  }
+
+  private static String limitedBy(CellSummary summary) {
+    return loadOf(summary).map(load -> load.limit().words()).or(() -> shortfall(summary)).orElse("");
+  }
+
+  /// Why a design has no load. Earlier releases did not record the disk's utilisation, and so have none anyway.
+  private static Optional<String> shortfall(CellSummary summary) {
+    return LadderView.ladders(summary).findFirst()
+        .filter(_ -> summary.estimate(LOAD).isEmpty())
+        .filter(ladder -> ladder.steps().stream().noneMatch(step -> Double.isNaN(step.load().utilisation())))
+        .flatMap(Ladder::shortfall);
+  }
+
+  private static String shortfalls(List<CellSummary> summaries) {
+    return summaries.stream()
+        .flatMap(each -> shortfall(each).map(why -> " " + each.name() + " sustains no rate: " + why + ".").stream())
+        .collect(Collectors.joining());
   }
 
   private static Optional<DiskLoad> loadOf(CellSummary summary) {
@@ -154,7 +173,9 @@ final class DiskLadderView {
     for (CellSummary summary : summaries) {
       String value = summary.estimate(metric)
           .map(each -> each.median() == 0 ? "none" : Units.number(each.median())).orElse("unknown");
-      if (metric.equals(LOAD) && lowerLimit(summary).isPresent()) {
+      if (metric.equals(LOAD) && shortfall(summary).isPresent()) {
+        value = "none (" + shortfall(summary).orElseThrow() + ")";
+      } else if (metric.equals(LOAD) && lowerLimit(summary).isPresent()) {
         value = "at least " + Units.number(lowerLimit(summary).orElseThrow())
             + loadOf(summary).map(load -> " (" + load.limit().words() + ")").orElse("");
       }

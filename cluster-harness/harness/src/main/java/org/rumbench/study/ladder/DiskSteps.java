@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.targets.SimulatedCpu;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.study.Probe;
@@ -21,13 +22,12 @@ import org.rumbench.workload.PhaseResult;
 final class DiskSteps {
   /// A design that is saturated below this utilisation has another limit than the disk.
   private static final double FILLED = 0.8;
-  /// With a lower share of the simulated CPU's throughput, that limit is the design's own waiting.
-  private static final double CPU_BOUND = 0.5;
 
   private final StudyContext context;
   private final DiskLadder ladder;
   private final Map<String, Double> observations;
   private Optional<DiskMeter> meter = Optional.empty();
+  private Optional<SimulatedCpu> cpu = Optional.empty();
   private double diskLoad = Double.POSITIVE_INFINITY;
 
   /// Adds to `observations`.
@@ -47,7 +47,7 @@ final class DiskSteps {
         ? Math.max(1, Math.rint(settings.doubleOf(name + ".rateShare") * capacity()))
         : plannedRate;
     long seconds = settings.longOf(name + ".seconds");
-    if (seconds == ladder.plannedSeconds(phase)) {
+    if (seconds == ladder.forecastSeconds(phase)) {
       seconds = ladder.seconds(phase, rate);
     }
     return Optional.of(new Probe.Step(rate, seconds));
@@ -60,6 +60,7 @@ final class DiskSteps {
 
   void beforePhase() {
     meter = Optional.of(new DiskMeter(context));
+    cpu = SimulatedCpu.watch(context.time());
   }
 
   void onSecond() {
@@ -103,12 +104,14 @@ final class DiskSteps {
     diskLoad = used.busySeconds() > 0 ? result.totals().started() / used.busySeconds() : Double.POSITIVE_INFINITY;
   }
 
+  /// A design that is saturated before its disk is limited by the simulated CPU, or else by its own waits.
   private void observeLimit(PhaseResult result, DiskMeter used) {
     PhaseResult.Totals totals = result.totals();
-    if (used.utilisation() < FILLED) {
+    boolean isOfCpu = cpu.flatMap(each -> each.mark(result.phase().name())).isPresent();
+    boolean isOfClient = !isOfCpu && result.phase().name().equals(DiskLadder.PROBE) && ladder.hasWeakProbe();
+    if (used.utilisation() < FILLED && !isOfClient) {
       double seconds = Math.max(1, totals.windowEndNanos() - totals.startNanos()) / 1e9;
       double throughput = totals.answeredInWindow() / seconds;
-      boolean isOfCpu = context.settings().target().hasVirtualTime() && throughput > CPU_BOUND * ladder.cpuLoad();
       observations.merge(isOfCpu ? DiskLoad.CPU_LIMIT : DiskLoad.STALL_LIMIT, throughput, Math::max);
     }
   }

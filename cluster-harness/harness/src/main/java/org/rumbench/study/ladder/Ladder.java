@@ -178,6 +178,16 @@ record Ladder(List<Step> steps, double percentile, double targetNanos) {
     return steps.stream().filter(Step::isSustained).mapToDouble(Step::rate).max().orElse(0);
   }
 
+  /// Why no step was sustained, such as `backlog grows at 1,330 op/s`; empty if one was, or if none ran.
+  Optional<String> shortfall() {
+    return ascending().findFirst().filter(_ -> steps.stream().noneMatch(Step::isSustained)).map(lowest -> {
+      String cause = lowest.phase.isOverloaded() ? "overloaded"
+          : lowest.load.missedWrites() > 0 ? "misses writes"
+          : "backlog grows";
+      return cause + " at " + Units.number(lowest.rate) + " op/s";
+    });
+  }
+
   /// Such as `p99 of at most 10 ms`.
   String target() {
     return "p" + Units.number(percentile) + " of at most " + Units.format(targetNanos, "ns", Units::number);

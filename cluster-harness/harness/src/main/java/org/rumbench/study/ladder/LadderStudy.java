@@ -174,7 +174,8 @@ public final class LadderStudy implements Study {
   private static List<MetricValue> ofSteps(Ladder ladder, Map<String, Double> observations) {
     MetricValue space = new MetricValue(SPACE, StepLoad.of(Phase.RUN, observations).space());
     if (observations.getOrDefault(DiskLadderView.ONLY_COMMON_STEP, 0.0) > 0) {
-      return List.of(space); // One step finds no highest rate.
+      // One step finds no highest rate. A cell without any metric would be missing from the view.
+      return ladder.shortfall().isPresent() ? List.of(space, new MetricValue(SUSTAINED_RATE, 0)) : List.of(space);
     }
     return ladder.steps().isEmpty()
         ? List.of()

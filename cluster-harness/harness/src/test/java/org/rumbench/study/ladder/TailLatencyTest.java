@@ -18,6 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.MissingValue;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
@@ -75,6 +78,16 @@ class TailLatencyTest {
         .getFirst();
 
     assertThat(cell.configuration().longOf("engine.leveled.compactionBytesPerSecond")).isEqualTo(60 * 128 * 1024);
+  }
+
+  @Test
+  void thePlannedDurationFollowsAGivenRate() {
+    PlannedCell slow = plan(Map.of("run.rate", "100")).cells().getFirst();
+    PlannedCell fast = plan(Map.of("run.rate", "1000")).cells().getFirst();
+
+    // Twelve overwrites of 13,600 records, with half of the operations writing.
+    assertThat(slow.configuration().longOf("run.seconds")).isEqualTo(3264);
+    assertThat(fast.configuration().longOf("run.seconds")).isEqualTo(328);
   }
 
   @Test
@@ -192,6 +205,58 @@ class TailLatencyTest {
 
     assertThat(answer(run).table().rows().getFirst().label()).isEqualTo("stalls");
     assertThat(run.record().cells().getFirst().hasMark(MarkKind.HARNESS_LIMIT)).isFalse();
+  }
+
+  @Test
+  @Tag("deep")
+  void oneClientThreadIsNoLimitOfTheDesign(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=bitcask workload.dataBytes=20MB threads=1 ladder.steps=common "
+        + "gauge.seconds=2 run.seconds=2 workload.preconditioning=0");
+
+    assertThat(answer(run).table().rows().getFirst().label()).isIn("requests", "bytes");
+    assertThat(answer(run).sentence()).doesNotContain("at least");
+    assertThat(utilisation(run, "run")).isBetween(0.55, 0.8);
+  }
+
+  @Test
+  @Tag("deep")
+  void aSlowCpuIsNotTakenForStalls(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=bitcask workload.dataBytes=10MB cpu.taskMicros=500 ladder.steps=common "
+        + "gauge.seconds=2 run.seconds=2 workload.preconditioning=0");
+
+    assertThat(answer(run).table().rows().getFirst().label()).isEqualTo("CPU");
+    assertThat(RunText.firstScreen(run)).containsIgnoringWhitespaces("reached the limit of the simulated CPU");
+  }
+
+  @Test
+  @Tag("deep")
+  void aLadderOfFixedRatesSaysThatTheCpuEndedIt(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=bitcask workload.dataBytes=5MB cpu.taskMicros=500 ladder.fitDevice=false "
+        + "rate.base=2000 step1.seconds=1 workload.preconditioning=0");
+
+    assertThat(CellSummary.of(run.record()).getFirst().warnings(Metric.stored(LadderStudy.SUSTAINED_RATE)))
+        .contains(MarkKind.HARNESS_LIMIT);
+  }
+
+  @Test
+  @Tag("deep")
+  void aDesignThatSustainsNoRateHasItsReason(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=bitcask,leveled engine.leveled.compactionBytesPerSecond=8MB/s "
+        + "workload.dataBytes=10MB ladder.steps=common probe.seconds=1 gauge.seconds=6 run.seconds=1 "
+        + "workload.preconditioning=0");
+
+    assertThat(answer(run).table().rows().getLast().label()).matches("backlog grows at [0-9,]+ op/s");
+    assertThat(answer(run).sentence()).containsPattern("leveled none \\(backlog grows at [0-9,]+ op/s\\)");
+    assertThat(MissingValue.reason(Metric.READ_P99, CellSummary.of(run.record()).getLast())).hasValue("backlog grows");
+  }
+
+  @Test
+  @Tag("deep")
+  void theAnswerHasTheReasonIfNoDesignSustainsARate(@TempDir Path directory) throws Exception {
+    StoredRun run = run(directory, "engines=bitcask workload.dataBytes=20MB ladder.steps=common probe.seconds=1 "
+        + "gauge.rate=12000 gauge.seconds=1 run.rate=13000 workload.preconditioning=0");
+
+    assertThat(answer(run).sentence()).contains("bitcask none (overloaded at 12,000 op/s)");
   }
 
   @Test
