@@ -67,6 +67,7 @@ class UnfinishedRunTest {
     assertThat(output(0, "compare " + run() + " " + run() + " -o " + page))
         .startsWith("The base is unfinished: 4 of 6 cells finished.\nThe candidate is unfinished: 4 of 6");
     assertThat(page).content(UTF_8).containsSubsequence("The base is unfinished: 4 of 6", "Verdict: ");
+    Files.createFile(directory.resolve("pom.xml")); // Only a checkout unpacks archives below itself.
     Path archive = directory.resolve("run.zip");
     output(0, "results pack " + run() + " " + archive);
     assertThat(output(0, "results show " + archive)).startsWith("Unfinished").doesNotContain("--resume");
