@@ -45,7 +45,11 @@ public final class ZeroValues {
   }
 
   /// The fraction of a file's bytes that takes heap, at most.
-  public static double heapFraction(EngineFactory design, Configuration settings) {
+  public static double heapFraction(String design, Configuration settings) {
+    return settings.target().hasVirtualTime() ? heapFraction(Engines.named(design, settings), settings) : 1;
+  }
+
+  static double heapFraction(EngineFactory design, Configuration settings) {
     if (!apply(design, settings)) {
       return 1;
     }

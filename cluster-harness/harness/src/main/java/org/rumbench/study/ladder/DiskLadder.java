@@ -57,7 +57,8 @@ final class DiskLadder {
   /// Two for each block of the interval.
   private static final long MIN_SECONDS = 2 * BlockInterval.BLOCKS;
 
-  private static final double FULL_SCALE_BYTES = 1e9;
+  /// The data of a node from which the disk has its whole burst.
+  private static final double WHOLE_BURST_BYTES = 1e9;
   /// The base rate is this share of the first design's capacity, or without a probe of that of a reference store.
   static final double BASE_UTILISATION = 2 / 3.0;
   /// That store reads the disk once per get, and like a leveled tree writes each byte seven times and reads it six
@@ -254,12 +255,12 @@ final class DiskLadder {
         .noneMatch(key -> key.startsWith("engine." + design + ".") && RATE_LIMIT.matcher(key).matches());
   }
 
-  /// The data of a node over those at full scale, up to 1.
+  /// The data of a node over 1 GB, up to 1.
   double scale() {
-    return Math.min(1, spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings) / FULL_SCALE_BYTES);
+    return Math.min(1, spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings) / WHOLE_BURST_BYTES);
   }
 
-  /// Says how a run was scaled down; empty at full scale.
+  /// Says how a run was scaled down; empty from 1 GB per node.
   static Optional<String> scaleModel(double scale, double burstMillis) {
     String burst = burstMillis > 0 ? " and a disk burst of " + Units.number(burstMillis) + " ms" : "";
     String fraction = "1/" + Units.number(Math.rint(10 / scale) / 10);
@@ -271,7 +272,7 @@ final class DiskLadder {
   Map<String, String> lines() {
     Map<String, String> lines = new TreeMap<>();
     scaleModel(scale(), DeviceSettings.BURST.in(settings))
-        .ifPresent(text -> lines.put("notice", "this is " + text + "; --data 1GB is the full scale"));
+        .ifPresent(text -> lines.put("notice", "this is " + text + "; larger nodes have longer tails under an LSM tree"));
     if (hasProbe()) {
       lines.put("steps", "their durations are forecasts; unless it is set or recorded, the base rate is two thirds of "
           + "the first design's capacity, which follows from the disk's utilisation");

@@ -29,6 +29,8 @@ final class DiskSteps {
   private Optional<DiskMeter> meter = Optional.empty();
   private Optional<SimulatedCpu> cpu = Optional.empty();
   private double diskLoad = Double.POSITIVE_INFINITY;
+  /// Other cells start at the base rate as soon as a step has used it.
+  private boolean isBaseRateFinal;
 
   /// Adds to `observations`.
   DiskSteps(StudyContext context, DiskLadder ladder, Map<String, Double> observations) {
@@ -82,10 +84,20 @@ final class DiskSteps {
     } else if (result.phase().name().equals(DiskLadder.PROBE) && !context.isStopped().getAsBoolean()) {
       afterProbe(result, used);
     }
-    if (List.of(DiskLadder.PROBE, DiskLadder.GAUGE).contains(result.phase().name()) && Double.isFinite(capacity())) {
-      BigDecimal baseRate = BigDecimal.valueOf(DiskLadder.BASE_UTILISATION * capacity()).round(new MathContext(2));
-      observations.put(CommonRate.BASE, Math.max(1, Math.rint(baseRate.doubleValue())));
+    String name = result.phase().name();
+    if (!List.of(DiskLadder.PROBE, DiskLadder.GAUGE).contains(name)) {
+      isBaseRateFinal |= result.phase() instanceof DrivenPhase.Run && observations.containsKey(CommonRate.BASE)
+          && CommonRate.applies(context.settings(), PhasePlan.named(name));
+    } else if (!isBaseRateFinal && Double.isFinite(capacity())) {
+      observations.put(CommonRate.BASE, baseRate());
     }
+  }
+
+  /// A rate that another cell has chosen is recorded too, so that a resumed run finds it if that cell did not finish.
+  private double baseRate() {
+    double given = context.settings().doubleOf(CommonRate.BASE);
+    BigDecimal own = BigDecimal.valueOf(DiskLadder.BASE_UTILISATION * capacity()).round(new MathContext(2));
+    return given > 0 ? given : Math.max(1, Math.rint(own.doubleValue()));
   }
 
   /// A step that keeps up also refutes a lower limit of the probe, whose requests in flight are few.

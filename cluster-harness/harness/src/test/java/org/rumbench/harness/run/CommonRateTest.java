@@ -56,6 +56,21 @@ class CommonRateTest {
   }
 
   @Test
+  void cellsStartAtTheFirstBaseRateThatARunningCellAnnounces() {
+    List<PlannedCell> cells =
+        ExperimentPlan.of(ExperimentFile.find("tail-latency", HOME.experiments()), Map.of(), Engines.all()).cells();
+    ChosenRates rates = new ChosenRates(RecordedRates.NONE);
+    PlannedCell last = cells.getLast();
+
+    assertThat(rates.applyAnnounced(last).configuration().doubleOf(CommonRate.BASE)).isZero();
+    assertThat(rates.onAnnounced(cells.getFirst(), 1200)).isTrue();
+    assertThat(rates.onAnnounced(cells.get(1), 2400)).isFalse();
+    assertThat(rates.applyAnnounced(last).configuration().doubleOf(CommonRate.BASE)).isEqualTo(1200);
+    assertThat(rates.applyAnnounced(last.with(Map.of(CommonRate.BASE, "5"))).configuration().text(CommonRate.BASE))
+        .isEqualTo("5");
+  }
+
+  @Test
   void aDesignAndItsBaselineTakeTheirRateFromTheSameClosedLoop() throws IOException, InterruptedException {
     Path file = Files.writeString(directory.resolve("shares.yaml"), """
         designs: [leveled, bitcask]

@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunChecks;
+import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
 @Tag("deep")
@@ -67,6 +69,31 @@ final class SimulatedCellsTest {
       assertThat(directory.resolve("shared").resolve(file))
           .hasSameTextualContentAs(directory.resolve("separate").resolve(file));
     }
+  }
+
+  /// Every cell records that rate, since a resumed run may lack the cell that chose it.
+  @Test
+  void cellsThatStartAtAnAnnouncedRateHaveTheResultsOfThoseThatWait() throws IOException, InterruptedException {
+    Path file = Files.writeString(directory.resolve("ladder.yaml"), """
+        designs: [wisckey, bitcask]
+        settings:
+          {target: simulated, device: cloud, jvm: {heapMiB: 256, compiler: c1}, memory.budgetMiB: 2,
+           cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1},
+           workload: {records: 500, overwrites: 0, ycsb: {fieldcount: 1, fieldlength: 10000}},
+           ladder: {target: 20ms, fitDevice: true, steps: common}}
+        phases: [{name: probe, arrival: closed, seconds: 1}, {name: run, commonShare: 1, seconds: 4}]
+        """);
+    PrintStream output = new PrintStream(terminal, true, StandardCharsets.UTF_8);
+    for (String isShared : List.of("true", "false")) {
+      assertThat(new ExperimentRun(new Home(directory), "test", output)
+          .run(file.toString(), Map.of("jvm.shared", isShared), directory.resolve(isShared))).as("%s", terminal).isZero();
+    }
+
+    RunRecord record = RunStore.load(directory.resolve("true")).record();
+    assertThat(record.cells()).map(cell -> CommonRate.ofStudy(cell, CommonRate.BASE).orElseThrow()).hasSize(2)
+        .containsOnly(Double.valueOf(record.provenance().configuration().getOrDefault(CommonRate.BASE, "")));
+    assertThat(directory.resolve("true").resolve(RunStore.TIMELINE_FILE))
+        .hasSameTextualContentAs(directory.resolve("false").resolve(RunStore.TIMELINE_FILE));
   }
 
   @Test

@@ -49,6 +49,7 @@ class SaturationTest {
           settings:
             engine.bitcask.mergeBytesPerSecond: 100k
             jvm.heapMiB: 64
+            workload.zeroValues: false
             workload.ycsb.fieldlength: 1000
             high.seconds: 600
       """;
