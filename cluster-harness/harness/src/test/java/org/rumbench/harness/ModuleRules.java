@@ -144,7 +144,7 @@ final class ModuleRules {
       .that().resideInAPackage("org.rumbench.workload..")
       .should().onlyDependOnClassesThat()
       .resideInAnyPackage("java..", "org.rumbench.workload..", "org.rumbench.runtime..", "org.rumbench.result..",
-          "org.agrona..", "org.HdrHistogram..", "site.ycsb..", "org.jspecify..")
+          "org.rumbench.coding..", "org.agrona..", "org.HdrHistogram..", "site.ycsb..", "org.jspecify..")
       .because("a workload speaks to KeyValueTarget; adapters for engines and clusters live in the harness");
 
   @ArchTest
