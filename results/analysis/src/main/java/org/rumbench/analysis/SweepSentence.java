@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.RunRecord;
 
@@ -118,7 +119,7 @@ final class SweepSentence {
 
   private String place(Stretch stretch) {
     boolean spansAxis = stretch.from == axis.values().firstKey() && stretch.to == axis.values().lastKey();
-    if (spansAxis && Unfinished.of(run).isEmpty()) {
+    if (spansAxis && Unfinished.of(run).isEmpty() && run.cells().stream().allMatch(Cell::isFinished)) {
       return "at every point";
     }
     return "at " + (axis.unit().isEmpty() ? axis.name() + " " : "")

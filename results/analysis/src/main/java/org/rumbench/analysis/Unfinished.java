@@ -54,18 +54,18 @@ public final class Unfinished {
         + (failed.isEmpty() ? "." : ", and " + failed.size() + " failed.");
   }
 
-  /// A resume keeps the settings, so it is the step only if no cell failed or the host made one fail. `directory` is
-  /// null for a copy that cannot be resumed.
+  /// A resume keeps the settings, so it is the step only if the host caused every failure. `directory` is null
+  /// for a copy that cannot be resumed.
   Optional<NextStep> nextStep(@Nullable String directory) {
-    Remedy remedy = Remedy.merged(failed.stream().flatMap(this::remedies).toList());
+    List<Cell> repeating = failed.stream()
+        .filter(cell -> failures(cell).noneMatch(mark -> mark.cause() == MarkCause.HOST_RESOURCES)).toList();
+    Remedy remedy = Remedy.merged(repeating.stream().flatMap(this::remedies).toList());
     String command = run.provenance().commandLine();
     if (!remedy.settings().isEmpty()) {
       return anew("to address the failure in a new run", remedy.addedTo(command), remedy.settings());
     }
-    Optional<Mark> ofHost = failed.stream().flatMap(Unfinished::failures)
-        .filter(mark -> mark.cause() == MarkCause.HOST_RESOURCES).findFirst();
-    if (!failed.isEmpty() && ofHost.isEmpty()) {
-      Cell first = failed.getFirst();
+    if (!repeating.isEmpty()) {
+      Cell first = repeating.getFirst();
       String reason = failures(first).findFirst().orElseThrow().reason().lines().findFirst().orElse("");
       return anew("fix the failure of " + first.id() + " (" + reason + "), and run again", command, Map.of());
     }
@@ -73,7 +73,7 @@ public final class Unfinished {
       return anew("to measure all cells in a new run", command, Map.of());
     }
     String purpose =
-        "to finish the run" + (ofHost.isPresent() ? " once the host has the resources that it lacked" : "");
+        "to finish the run" + (failed.isEmpty() ? "" : " once the disk space, memory or open files suffice");
     return Optional.of(new NextStep(purpose, resumeCommand(run, directory), "", Map.of()));
   }
 

@@ -65,6 +65,16 @@ final class SetupDifferenceTest {
   }
 
   @Test
+  void namesTheBoundOnWriteBackThatAnOlderRunLacks() throws IOException {
+    String depth = "device.totalWriteBackDepth";
+    RunRecord older = ChangedRuns.cells(run(), ChangedRuns::simulated);
+    RunRecord bounded = ChangedRuns.settings(older, Map.of(depth, "16", "workload.zeroValues", "true"), "");
+
+    assertThat(differences(older, ChangedRuns.explicit(bounded, depth))).containsExactly(depth + " unknown / 16");
+    assertThat(differences(older, ChangedRuns.explicit(ChangedRuns.settings(older, Map.of(depth, "0"), "")))).isEmpty();
+  }
+
+  @Test
   void aChangedDefaultIsAChangedBuild() throws IOException {
     RunRecord run = ChangedRuns.cells(run(), ChangedRuns::simulated);
     RunRecord base = ChangedRuns.explicit(ChangedRuns.settings(run, Map.of(OPTION, "4"), ""));

@@ -10,6 +10,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Experiment;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -39,6 +41,19 @@ class SweepSentenceTest {
   void namesWhereTheBestDesignChanges() throws IOException {
     assertThat(sentence(1.1, 2, 3)).endsWith(
         ": the best design changes between 100 and 1,000 B (leveled at 100 B; bitcask at 1,000 to 10,000 B).");
+  }
+
+  @Test
+  void anOlderRecordWithAnInterruptedCellClaimsNothingOfEveryPoint() throws IOException {
+    RunRecord run = ChangedRuns.cells(run("value-bytes", "100", "1000", "10000"), cell -> {
+      double space = cell.design().equals("bitcask") ? 1.5 : 1.1;
+      return cell.sweep().containsValue("10000")
+          ? cell.withMarks(List.of(new Mark(MarkKind.PARTIAL, "interrupted")))
+          : ChangedRuns.steadySpace(cell, space, space - 0.01, space + 0.01);
+    });
+
+    assertThat(new SweepSentence(run, SweepAxis.of(run).orElseThrow()).of(List.of(Metric.ENGINE_SPACE_MEAN)))
+        .contains("leveled is best at 100 to 1,000 B").doesNotContain("every point");
   }
 
   @Test

@@ -68,6 +68,17 @@ final class UnfinishedTest {
   }
 
   @Test
+  void aResumeIsTheStepExactlyIfTheHostCausedEveryFailure() {
+    Mark fullDisk = new Mark(MarkKind.FAILED, MarkCause.HOST_RESOURCES, "no space");
+    RunRecord overloaded = planned(2, fullDisk, new Mark(MarkKind.OVERLOADED, "too fast").inPhase(Phase.RUN));
+    RunRecord both = ChangedRuns.cells(
+        overloaded, cell -> cell.design().equals("leveled") ? cell.withMarks(List.of(FAILED)) : cell);
+
+    assertThat(step(overloaded).isResume()).isTrue();
+    assertThat(step(both).purpose()).contains("leveled_r1", "records are too large");
+  }
+
+  @Test
   void aFailureThatAResumeWouldRepeatComesBeforeALongerRun() {
     Mark outOfMemory = FAILED.withRemedy("jvm.heapMiB", 1024);
     Mark overloaded = new Mark(MarkKind.OVERLOADED, "too fast").inPhase(Phase.RUN);

@@ -33,7 +33,8 @@ record ByteAudit(CellRequest order, List<NodeSample> samples, LiveBytes.Extent l
   Optional<Mark> mark(Cell cell) throws IOException {
     Configuration settings = order.settings();
     boolean hasOwnCounters = cell.hasMark(MarkKind.OWN_COUNTERS);
-    if (settings.target().isExternal() || !(hasOwnCounters || Engines.isPlugin(Engines.named(order.design(), settings)))) {
+    if (settings.target().isExternal()
+        || !(hasOwnCounters || Engines.isPlugin(Engines.named(order.design(), settings)))) {
       return Optional.empty();
     }
     double compressibility = settings.doubleOf("workload.valueCompressibility");

@@ -52,7 +52,7 @@ public final class Concurrency {
       } else if (!phase.isClosed(settings) && settings.target().hasOwnNodes()) {
         long bound = Math.max(RequestMemory.openLoopBound(settings, phases), mostInFlight(settings, phases));
         if (bound < inFlight(settings, phase)) {
-          point.derive(Rule.LARGE_REQUESTS, key, bound);
+          point.deriveOpen(Rule.LARGE_REQUESTS, Map.of(key, Long.toString(bound)));
         }
       }
     }

@@ -102,7 +102,6 @@ public final class Engines {
                 + String.join(", ", known) + ExternalEngines.missingModule(name, known) + missingServices(known)));
   }
 
-  /// Each module has a service file of the same name, and a merged jar may have kept only one.
   /// Whether a design's code comes from elsewhere.
   public static boolean isPlugin(EngineFactory design) {
     String source = String.valueOf(design.getClass().getProtectionDomain().getCodeSource().getLocation());
@@ -110,6 +109,7 @@ public final class Engines {
     return isInOtherJar || !design.getClass().getName().startsWith("org.rumbench.");
   }
 
+  /// Each module has a service file of the same name, and a merged jar may have kept only one.
   private static String missingServices(List<String> known) {
     return known.containsAll(List.of("leveled", "bitcask", "wisckey")) ? ""
         : "; a jar with all dependencies must merge their META-INF/services files, as Maven Shade's "

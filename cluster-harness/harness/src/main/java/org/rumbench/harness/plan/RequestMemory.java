@@ -10,7 +10,7 @@ import org.rumbench.workload.WorkloadSpec;
 ///
 /// An overloaded open loop reaches its bound of operations in flight, so the heap must hold that many. Later arrivals
 /// take no memory: the driver draws them from the schedule when their turn comes.
-final class RequestMemory {
+public final class RequestMemory {
   /// The objects of one request in the driver, the client and the coordinator, without its record.
   private static final int REQUEST_BYTES = 4 << 10;
   /// The driver has two buffers for a record, and the coordinator one. Each replica adds one.
@@ -24,7 +24,7 @@ final class RequestMemory {
 
   /// The bound of an open loop whose requests are so large that the usual one would take gigabytes. It is no lower
   /// than the default of a closed loop.
-  static long openLoopBound(Configuration settings, List<PhasePlan> phases) {
+  public static long openLoopBound(Configuration settings, List<PhasePlan> phases) {
     long fitting = (long) (OPEN_LOOP_BYTES / requestBytes(settings, phases));
     return fitting >= PhasePlan.run().inFlight() ? Long.MAX_VALUE : Math.max(fitting, PhasePlan.max().inFlight());
   }

@@ -147,7 +147,7 @@ final class CellRunner implements AutoCloseable {
     CellRequest request = queued.request();
     int status = queued.run(_ -> {}, _ -> {});
     CellResult result = CellResult.take(Path.of(request.output()), request.id());
-    if (status != 0 || result == null || !Checkpoint.isFinished(result.cell())) {
+    if (status != 0 || result == null || !result.cell().isFinished()) {
       concurrent.discard(request);
       return Optional.empty();
     }

@@ -109,7 +109,7 @@ record Checkpoint(
   /// The cells that do not run again, in the order in which they ran.
   List<Cell> finished() {
     Map<String, Cell> cells = new HashMap<>();
-    run.record().cells().stream().filter(Checkpoint::isFinished).forEach(cell -> cells.put(cell.id(), cell));
+    run.record().cells().stream().filter(Cell::isFinished).forEach(cell -> cells.put(cell.id(), cell));
     cells.keySet().removeAll(discarded);
     return run.record().provenance().cellOrder().stream().flatMap(id -> Stream.ofNullable(cells.get(id))).toList();
   }
@@ -119,10 +119,6 @@ record Checkpoint(
     Set<String> ids = finished().stream().map(Cell::id).collect(Collectors.toCollection(TreeSet::new));
     ids.retainAll(stores.discardDamaged(ids, mayReplace));
     return new Checkpoint(target, run, published, killed, ids);
-  }
-
-  static boolean isFinished(Cell cell) {
-    return cell.isFinished();
   }
 
   boolean hasFloor() {
@@ -202,7 +198,7 @@ record Checkpoint(
       return pending.publishSaved();
     }
     Set<String> dropped = published.cells().stream()
-        .filter(cell -> !isFinished(cell) || discarded.contains(cell.id())).map(Cell::id).collect(Collectors.toSet());
+        .filter(cell -> !cell.isFinished() || discarded.contains(cell.id())).map(Cell::id).collect(Collectors.toSet());
     return pending.publishInPlaceOf(published.digest(), name -> name.equals(RunStore.REPORT_FILE)
         || Set.of(RunStore.SUMMARY_FILE, RunStore.PERCENTILES_FILE, RunStore.EVENTS_FILE).contains(name)
         || (name.matches(".*\\.(hlog|jfr|flame\\.html|settings\\.txt|events\\.jsonl\\.gz)")

@@ -30,10 +30,12 @@ final class ChosenRates {
   /// From a stored run, in which the cell that chose the rate may have been discarded.
   private final Map<SortedMap<String, String>, Double> baseByReplacedPoint = new HashMap<>();
   /// From cells that are still running.
-  private final Map<Map<String, String>, String> announcedByGroup = new HashMap<>();
+  private final Map<Map<String, String>, Announced> announcedByGroup = new HashMap<>();
   private final Map<String, String> settings = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
   private final RecordedRates recorded;
+
+  private record Announced(String cellId, String base) {}
 
   ChosenRates(RecordedRates recorded) {
     this.recorded = recorded;
@@ -50,15 +52,15 @@ final class ChosenRates {
 
   /// Takes note of the base rate that a running cell has chosen. Returns whether it is the first for its group.
   boolean onAnnounced(PlannedCell cell, double base) {
-    return announcedByGroup.putIfAbsent(CommonRate.group(cell), plain(base)) == null;
+    return announcedByGroup.putIfAbsent(CommonRate.group(cell), new Announced(cell.id(), plain(base))) == null;
   }
 
   /// As [#apply], but also with a base rate that a running cell has announced.
   PlannedCell applyAnnounced(PlannedCell cell) {
     PlannedCell applied = apply(cell);
-    String base = announcedByGroup.get(CommonRate.group(cell));
+    Announced announced = announcedByGroup.get(CommonRate.group(cell));
     boolean isOpen = applied.configuration().doubleOf(CommonRate.BASE) == 0;
-    return base != null && isOpen ? applied.with(Map.of(CommonRate.BASE, base)) : applied;
+    return announced != null && isOpen ? applied.with(Map.of(CommonRate.BASE, announced.base)) : applied;
   }
 
   /// Takes note of a finished cell, and returns what to tell the user about its rates.
@@ -96,8 +98,10 @@ final class ChosenRates {
     if (isFirst) {
       // With several points, --set would give them all this one's rate.
       String hint = isOfWholeRun ? "repeat it with --set" : "this point has";
+      Announced announced = announcedByGroup.get(CommonRate.group(planned));
+      String chooser = announced == null ? cell.id() : announced.cellId;
       return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
-          rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : cell.id(), hint,
+          rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : chooser, hint,
           CommonRate.BASE, text));
     }
     return rate <= MAX_UTILIZATION * throughput || ofStudy.isPresent()

@@ -27,7 +27,7 @@ final class IoFailures {
       case UncheckedIOException unchecked -> line(Objects.requireNonNull(unchecked.getCause()), places);
       case FileSystemException placed -> Optional.of(placed.getFile() + ": "
           + Objects.requireNonNullElse(placed.getReason(), placed.getClass().getSimpleName()));
-      case IOException unplaced -> Optional.of(places + ": " + reason(unplaced));
+      case IOException unplaced -> Optional.of(reason(unplaced) + "; the run writes to " + places);
       default -> Optional.empty();
     };
   }

@@ -346,7 +346,7 @@ final class RunDirectories implements AutoCloseable {
   }
 
   static String places(Path data, Path results) {
-    return data + " (data) or " + results + " (results)";
+    return data + " (data) and " + results + " (results)";
   }
 
   /// An empty directory for the data of one cell. Each of its [NodeDirectories] gets one of the same name.

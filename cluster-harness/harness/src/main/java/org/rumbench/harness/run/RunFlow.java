@@ -127,7 +127,7 @@ final class RunFlow {
   /// Fails the cells of a store that has changed, since any of them may have read the change.
   private void releaseStores() throws IOException {
     Set<String> finished =
-        cells.values().stream().filter(Checkpoint::isFinished).map(Cell::id).collect(Collectors.toSet());
+        cells.values().stream().filter(Cell::isFinished).map(Cell::id).collect(Collectors.toSet());
     for (String id : stores.release(runner.isInterrupted() ? finished : cells.keySet(), finished)) {
       cells.computeIfPresent(id, (_, cell) -> runner.fail(cell, "its prepared store changed during the run"));
       saving.save(this);

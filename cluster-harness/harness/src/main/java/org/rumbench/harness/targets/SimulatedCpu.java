@@ -38,7 +38,7 @@ public final class SimulatedCpu {
         .filter(busiest -> busiest.getValue() > MAX_BUSY_SHARE)
         .map(busiest -> String.format(Locale.ROOT,
             "phase %s: the simulated CPU caps the throughput, with %s %.0f %% busy; its costs are the same for all "
-                + "designs, so use a slower disk or the real clock",
+                + "designs, so model a slow disk or use the real clock",
             phase, busiest.getKey(), 100 * Math.min(1, busiest.getValue())))
         .map(reason -> new Mark(MarkKind.HARNESS_LIMIT, reason).inPhase(phase));
   }

@@ -272,7 +272,8 @@ final class DiskLadder {
   Map<String, String> lines() {
     Map<String, String> lines = new TreeMap<>();
     scaleModel(scale(), DeviceSettings.BURST.in(settings))
-        .ifPresent(text -> lines.put("notice", "this is " + text + "; larger nodes have longer tails under an LSM tree"));
+        .map(text -> "this is " + text + "; with more data (--data), the tails of LSM trees grow")
+        .ifPresent(text -> lines.put("notice", text));
     if (hasProbe()) {
       lines.put("steps", "their durations are forecasts; unless it is set or recorded, the base rate is two thirds of "
           + "the first design's capacity, which follows from the disk's utilisation");

@@ -19,6 +19,7 @@ import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.RequestMemory;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.StudyPlan;
@@ -97,8 +98,9 @@ public final class LadderStudy implements Study {
     DiskLadder.of(settings).filter(_ -> !TraceSettings.isOn(settings))
         .ifPresent(ladder -> defaults.putAll(ladder.defaults(phases)));
     Configuration fitted = settings.with(defaults);
-    phases.stream().filter(phase -> !phase.isClosed(settings))
-        .forEach(step -> defaults.put(step.name() + ".inFlight", Long.toString(inFlight(fitted, step))));
+    long bound = settings.target().hasOwnNodes() ? RequestMemory.openLoopBound(fitted, phases) : Long.MAX_VALUE;
+    phases.stream().filter(phase -> !phase.isClosed(settings)).forEach(step ->
+        defaults.put(step.name() + ".inFlight", Long.toString(Math.min(bound, inFlight(fitted, step)))));
     return defaults;
   }
 

@@ -77,7 +77,8 @@ class ZeroValuesTest {
 
   @Test
   void aRunOnTheRealClockKeepsItsValues() throws IOException {
-    PlannedCell cell = TestCells.plan(directory, "designs: [leveled]", "target=engine storage=memory").cells().getLast();
+    PlannedCell cell =
+        TestCells.plan(directory, "designs: [leveled]", "target=engine storage=memory").cells().getLast();
 
     assertThat(ZeroValues.apply(cell.design(), cell.configuration())).isFalse();
   }

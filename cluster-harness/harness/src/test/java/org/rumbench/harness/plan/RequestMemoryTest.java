@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The planned heap holds the requests in flight and their traces.
 class RequestMemoryTest {
@@ -17,7 +20,8 @@ class RequestMemoryTest {
 
   private Configuration planned(String... arguments) throws IOException {
     String yaml = Plans.leveled("""
-        settings: {jvm.minHeapMiB: 512, floor: false, workload: {records: 600, ycsb: {fieldcount: 1, fieldlength: 1000}}}
+        settings:
+          {jvm.minHeapMiB: 512, floor: false, workload: {records: 600, ycsb: {fieldcount: 1, fieldlength: 1000}}}
         """);
     return new Plans(directory).of(yaml, arguments).cells().getFirst().configuration();
   }
@@ -42,6 +46,17 @@ class RequestMemoryTest {
 
     assertThat(settings.longOf("run.inFlight")).isEqualTo(64);
     assertThat(JvmMemory.heapBytes(settings)).isBetween(2 * 64 * 5_000_000L, 4 * 64 * 5_000_000L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tail-latency, workload.spec, e",
+    "tail-latency, workload.ycsb.fieldlength, 1000000",
+    "latency-over-load, workload.ycsb.fieldlength, 10000"})
+  void soHaveTheStepsOfARateSweep(String experiment, String key, String value) {
+    PlannedCell cell = PlannedRun.of(experiment, PinnedPlans.EXPERIMENTS, Map.of(key, value)).plan().cells().getFirst();
+
+    assertThat(cell.phases()).allMatch(phase -> Concurrency.inFlight(cell.configuration(), phase) < 1024);
   }
 
   @Test

@@ -31,6 +31,7 @@ import org.rumbench.harness.cell.FaultyFactory.Fault;
 import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.result.BlockInterval;
 import org.rumbench.result.Cell;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunRecord;
@@ -133,6 +134,15 @@ class SideBySideTest {
     List<Cell> cells = verified("run").cells();
     assertThat(cells).allMatch(Cell::isComplete).map(Cell::ranSideBySide).containsExactly(false, true);
     assertThat(cells.getLast().phases()).allMatch(phase -> phase.process() != null);
+  }
+
+  @Test
+  void aLoneCellThatFindsTheDiskFullLeavesARunThatAResumeFinishes() throws Exception {
+    finish(1, faulty(COUNTED, Fault.DISK_IS_FULL_ONCE) + " --engines faulty");
+
+    assertThat(verified("run").cells().getFirst().marks()).anyMatch(mark -> mark.cause() == MarkCause.HOST_RESOURCES);
+    finish(0, "run --resume runs/run --plugins faulty.jar --set data.dir=data");
+    assertThat(verified("run").cells()).singleElement().matches(Cell::isComplete);
   }
 
   @Test

@@ -86,7 +86,8 @@ final class SimulatedCellsTest {
     PrintStream output = new PrintStream(terminal, true, StandardCharsets.UTF_8);
     for (String isShared : List.of("true", "false")) {
       assertThat(new ExperimentRun(new Home(directory), "test", output)
-          .run(file.toString(), Map.of("jvm.shared", isShared), directory.resolve(isShared))).as("%s", terminal).isZero();
+          .run(file.toString(), Map.of("jvm.shared", isShared), directory.resolve(isShared)))
+          .as("%s", terminal).isZero();
     }
 
     RunRecord record = RunStore.load(directory.resolve("true")).record();

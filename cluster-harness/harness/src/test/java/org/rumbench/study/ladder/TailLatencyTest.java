@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MissingValue;
@@ -207,10 +208,14 @@ class TailLatencyTest {
     assertThat(run.record().cells().getFirst().hasMark(MarkKind.HARNESS_LIMIT)).isFalse();
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Tag("deep")
-  void oneClientThreadIsNoLimitOfTheDesign(@TempDir Path directory) throws Exception {
-    StoredRun run = run(directory, "engines=bitcask workload.dataBytes=20MB threads=1 ladder.steps=common "
+  void oneClientThreadIsNoLimitOfTheDesign(boolean isInFile, @TempDir Path directory) throws Exception {
+    Path file = Files.writeString(directory.resolve("one-thread.properties"),
+        "readproportion=0.5\nupdateproportion=0.5\nfieldcount=1\nfieldlength=10000\nthreadcount=1\n");
+    String threads = isInFile ? "workload.spec=" + file : "threads=1";
+    StoredRun run = run(directory, threads + " engines=bitcask workload.dataBytes=20MB ladder.steps=common "
         + "gauge.seconds=2 run.seconds=2 workload.preconditioning=0");
 
     assertThat(answer(run).table().rows().getFirst().label()).isIn("requests", "bytes");
