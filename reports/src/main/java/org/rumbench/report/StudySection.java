@@ -19,6 +19,7 @@ import org.rumbench.analysis.StudyView;
 import org.rumbench.report.draw.BarChart;
 import org.rumbench.report.draw.Chart;
 import org.rumbench.report.draw.Choice;
+import org.rumbench.report.draw.DroppedRounds;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
 import org.rumbench.report.draw.Page;
@@ -170,6 +171,13 @@ final class StudySection {
   /// The legend has the warnings of `drawn` on `metrics`.
   static String curves(
       View view, StudyView.Curves curves, List<CellSummary> drawn, List<Metric> metrics, boolean isWide) {
+    return curves(view, curves, drawn, metrics, isWide, List.of());
+  }
+
+  /// Curves over time, in front of the dropped rounds.
+  static String curves(
+      View view, StudyView.Curves curves, List<CellSummary> drawn, List<Metric> metrics, boolean isWide,
+      List<DroppedRounds> dropped) {
     Table data = new Table(curves.title(), List.of("design", curves.xTitle(), curves.yUnit()));
     boolean hasMarkers = curves.lines().stream().allMatch(line -> line.isForecast() || line.points().size() <= MOST_MARKERS);
     List<String> designs = curves.lines().stream().filter(line -> !line.isForecast()).map(StudyView.Line::design).toList();
@@ -203,12 +211,15 @@ final class StudySection {
     LineChart chart = new LineChart(curves.title(),
         new LineChart.Axis(xTitle, ticks, curves.isLogX(), LineChart.Points.EXACT, "value"),
         axis(curves.title(), curves.yUnit()) + (curves.isLogY() ? " (log)" : ""), curves.isLogY(), series,
-        List.copyOf(ends.values()));
+        List.copyOf(ends.values()), dropped);
     if (series.isEmpty()) {
       return "";
     }
-    List<Figures.Key> legend =
-        WarningLegend.append(series.stream().map(StudySection::key).distinct().toList(), drawn, metrics);
+    List<Figures.Key> keys = new ArrayList<>(series.stream().map(StudySection::key).distinct().toList());
+    if (!dropped.isEmpty()) {
+      keys.add(DroppedRounds.KEY);
+    }
+    List<Figures.Key> legend = WarningLegend.append(keys, drawn, metrics);
     return isWide
         ? view.figures().wide(curves.title(), legend, chart, view.isLarge() ? null : data)
         : view.figures().half(curves.title(), "", legend, chart, data);

@@ -1,5 +1,6 @@
 package org.rumbench.report;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.TimeCurves;
 import org.rumbench.report.draw.Choice;
+import org.rumbench.report.draw.DroppedRounds;
 import org.rumbench.report.draw.Page;
 import org.rumbench.result.Cell;
 import org.rumbench.result.OperationGroup;
@@ -74,12 +76,24 @@ record TimeOverlay(View view, Map<String, SortedMap<Double, Double>> tails) {
     return all;
   }
 
+  private static List<DroppedRounds> droppedRounds(List<Phase> phases) {
+    List<DroppedRounds> all = new ArrayList<>();
+    double startSeconds = 0;
+    for (Phase phase : phases) {
+      all.addAll(DroppedRounds.of(phase, startSeconds));
+      startSeconds += Math.rint(phase.durationSeconds());
+    }
+    return all;
+  }
+
   private void add(Choice choice, SortedMap<String, String> point, Column column) {
     TimeCurves curves = new TimeCurves();
     Set<String> names = new LinkedHashSet<>();
+    Set<DroppedRounds> dropped = new LinkedHashSet<>();
     for (CellSummary summary : view.at(point)) {
       List<Phase> phases = phases(summary.shown(), column.isThroughput());
       phases.forEach(phase -> names.add(phase.name()));
+      dropped.addAll(droppedRounds(phases));
       curves.add(summary.design(), summary.design(), column.values.apply(summary.shown(), phases));
     }
     if (curves.isEmpty()) {
@@ -92,6 +106,6 @@ record TimeOverlay(View view, Map<String, SortedMap<Double, Double>> tails) {
     List<Metric> metrics =
         column.metric.isTimed() ? names.stream().map(column.metric::in).toList() : List.of(column.metric);
     choice.add(title, StudySection.curves(view, curves.chart(title, xTitle, column.unit, column.metric.isLatency()),
-        view.at(point).stream().map(WarningLegend::shownRepeat).toList(), metrics, true));
+        view.at(point).stream().map(WarningLegend::shownRepeat).toList(), metrics, true, List.copyOf(dropped)));
   }
 }

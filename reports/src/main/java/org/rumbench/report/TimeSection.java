@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.report.draw.Choice;
+import org.rumbench.report.draw.DroppedRounds;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
@@ -56,11 +57,17 @@ final class TimeSection {
       if (rows.isEmpty()) {
         continue;
       }
+      List<DroppedRounds> dropped =
+          cell.phases().stream().flatMap(phase -> DroppedRounds.of(phase, phase.beginSeconds()).stream()).toList();
       TimeChart chart = new TimeChart("Throughput, latency and events over time of " + summary.name(), rows,
           cell.events(), whole(cell, rows),
-          cell.phases().stream().collect(Collectors.toMap(Phase::name, Phase::beginSeconds)), axes);
-      List<Figures.Key> legend = WarningLegend.append(
-          cell.phase(Phase.WARM_UP).isPresent() ? LEGEND : LEGEND.subList(0, LEGEND.size() - 1),
+          cell.phases().stream().collect(Collectors.toMap(Phase::name, Phase::beginSeconds)), axes, dropped);
+      List<Figures.Key> keys =
+          new ArrayList<>(cell.phase(Phase.WARM_UP).isPresent() ? LEGEND : LEGEND.subList(0, LEGEND.size() - 1));
+      if (!dropped.isEmpty()) {
+        keys.add(DroppedRounds.KEY);
+      }
+      List<Figures.Key> legend = WarningLegend.append(keys,
           List.of(WarningLegend.shownRepeat(summary)), WarningLegend.timedMetrics(view));
       html.append(view.figures().half(
           summary.name() + ", repeat " + cell.repeat() + ". Throughput, latency and background work over time",

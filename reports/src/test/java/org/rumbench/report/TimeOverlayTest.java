@@ -11,13 +11,16 @@ import java.util.Objects;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.report.draw.DroppedRounds;
 import org.rumbench.result.HistogramLog;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.OperationGroup;
 import org.rumbench.result.Phase;
+import org.rumbench.result.PhaseTurns;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.TurnFixture;
 
 class TimeOverlayTest {
   @TempDir
@@ -34,6 +37,27 @@ class TimeOverlayTest {
 
     assertThat(List.of("throughput", "space-of-all-nodes", "backlog-of-all-nodes"))
         .allSatisfy(name -> assertThat(files.get(name + "-over-time.csv")).contains("\nleveled,", "\nbitcask,"));
+  }
+
+  @Test
+  void bothKindsOfTimelineShadeTheDroppedRounds() throws IOException {
+    StoredRun plain = run();
+    StoredRun inTurns = new StoredRun(plain.directory(), TurnFixture.inTurns(plain.record(), _ -> 1), plain.timeline());
+
+    String section = ReportPage.render(inTurns).split("<section id=\"time\">", 2)[1].split("</section>", 2)[0];
+
+    assertThat(section.split("Flushes and compactions of each design", 2)).hasSize(2)
+        .allSatisfy(part -> assertThat(part).contains("<rect class=\"dropped\"", DroppedRounds.KEY.name()));
+    assertThat(ReportPage.render(plain)).doesNotContain("<rect class=\"dropped\"", DroppedRounds.KEY.name());
+  }
+
+  @Test
+  void consecutiveDroppedRoundsAreOneBand() throws IOException {
+    Phase phase = run().record().cells().getFirst().phase(Phase.RUN).orElseThrow()
+        .withTurns(new PhaseTurns(40, List.of(0, 8, 9), false, 0, null, List.of()));
+
+    assertThat(DroppedRounds.of(phase, 10))
+        .containsExactly(new DroppedRounds(10, 10.25), new DroppedRounds(12, 12.5));
   }
 
   @Test

@@ -44,6 +44,9 @@ public interface Probe {
   /// A second of any phase has ended, including the load and the warm-up. Must not block.
   default void onSecond(DrivenSecond second) {}
 
+  /// A cell that takes turns is about to go on, and learns how its previous turn went. Its clock is stopped.
+  default void afterTurn(TurnVerdict verdict) {}
+
   /// The phase has ended; the nodes' counters are sampled next.
   default void afterPhase(PhaseResult result) throws IOException {}
 

@@ -37,6 +37,11 @@ public final class Probes {
     return all().stream().filter(type::isInstance).map(type::cast).findFirst();
   }
 
+  /// Passes the verdict on a turn to every probe.
+  public void afterTurn(TurnVerdict verdict) {
+    byStudy.values().forEach(probe -> probe.afterTurn(verdict));
+  }
+
   /// The cell with what the probes add to it, and with the result of every study.
   public Cell record(Cell core, List<TimelineRow> timeline) {
     Cell cell = core;

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// @param isLogY whether the vertical axis is logarithmic
 /// @param series lines
 /// @param ends   labels to the right of the lines
-public record LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series, List<End> ends)
+/// @param dropped bands behind the lines, if the horizontal axis is time
+public record LineChart(
+    String label, Axis x, String yTitle, boolean isLogY, List<Series> series, List<End> ends,
+    List<DroppedRounds> dropped)
     implements Chart {
   /// The label of a point that is drawn as a ring around it.
   public static final String RING = "○";
@@ -30,6 +33,11 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
   private static final double LETTER = 12;
   /// Length of the stroke from the end of a line to its label.
   private static final double LEADER = 14;
+
+  /// A chart without bands.
+  public LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series, List<End> ends) {
+    this(label, x, yTitle, isLogY, series, ends, List.of());
+  }
 
   /// A chart without labels at the ends of its lines.
   public LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series) {
@@ -103,7 +111,7 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
   public Svg drawForPrint(double width) {
     // A title that is too long for the column wraps upwards.
     List<String> lines = yTitle.isEmpty() ? List.of("") : Text.lines(yTitle, width - LEFT);
-    Svg chart = new LineChart(label, x, lines.getLast(), isLogY, series, ends)
+    Svg chart = new LineChart(label, x, lines.getLast(), isLogY, series, ends, dropped)
         .draw(width, Math.min(HEIGHT, 100 + 0.4 * width));
     if (lines.size() == 1) {
       return chart;
@@ -132,6 +140,7 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
     double bottom = height - BOTTOM - (areLong ? Svg.LINE : 0);
     Scale up = vertical(bottom);
     Svg svg = new Svg(width, height, label).verticalAxis(up, LEFT, across.to(), yTitle);
+    dropped.forEach(band -> band.draw(svg, across, TOP, bottom));
     drawEnds(svg, across, up);
     if (areLong) {
       svg.horizontalAxisOfNames(across, x.ticks, bottom, x.title);

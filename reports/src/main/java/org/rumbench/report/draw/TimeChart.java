@@ -24,9 +24,10 @@ import org.rumbench.result.TimelineRow;
 /// @param whole  those of the rows that cover their whole second, whose counts are rates
 /// @param begins when each phase began: its seconds count from there
 /// @param axes   the ends of the axes
+/// @param dropped the dropped rounds of all phases
 public record TimeChart(
     String label, List<TimelineRow> rows, List<Event> events, List<TimelineRow> whole, Map<String, Double> begins,
-    Axes axes)
+    Axes axes, List<DroppedRounds> dropped)
     implements Chart {
   /// The ends of the axes, the same for charts that are compared by eye.
   ///
@@ -75,6 +76,7 @@ public record TimeChart(
     Scale x = Scale.between(0, axes.endSeconds, LEFT, width - RIGHT);
     Svg svg = new Svg(width, bottom + 40, label);
     phases(svg, x, bottom);
+    dropped.forEach(band -> band.draw(svg, x, TOP, bottom));
     Scale rate = Scale.linear(axes.peakRate, TOP + PANEL, TOP);
     svg.verticalAxis(rate, LEFT, width - RIGHT, "throughput, op/s");
     svg.plot(x, rate, "second")

@@ -101,6 +101,7 @@ public final class PairedFinding {
     return dropped == 0
         ? ""
         : cause + Math.ceilDiv(100L * dropped, rounds) + " % of the rounds. Throughput and the percentiles of "
-            + "response times omit them; maxima, service and replica times, timelines and tables of phases do not.";
+            + "response times omit them; maxima, service and replica times, timelines and tables of phases do not. "
+            + "Timelines shade them, and the split of slow requests omits them unless it says otherwise.";
   }
 }

@@ -199,7 +199,7 @@ final class CellRun {
       preparation.run();
     }
     if (parent != null && time instanceof WallTime wall) {
-      turns = Optional.of(new TurnTaker(wall, running, parent, this::stop));
+      turns = Optional.of(new TurnTaker(wall, running, parent, probes::afterTurn, this::stop));
       // After the probes, which must see an operation end before the process stops.
       turns.ifPresent(running::observe);
     }

@@ -1,8 +1,10 @@
 package org.rumbench.harness.cell;
 
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.rumbench.harness.targets.WallTime;
+import org.rumbench.study.TurnVerdict;
 import org.rumbench.workload.Driver;
 import org.rumbench.workload.Operation;
 import org.rumbench.workload.OperationObserver;
@@ -21,6 +23,7 @@ final class TurnTaker implements OperationObserver {
 
   private final WallTime time;
   private final Function<TurnReport, TurnToken> parent;
+  private final Consumer<TurnVerdict> onVerdict;
   private final Runnable onEnd;
   private final Driver driver;
   private final TurnRecorder recorder = new TurnRecorder();
@@ -35,11 +38,14 @@ final class TurnTaker implements OperationObserver {
   private int inFlight;
   private boolean hasEnded;
 
-  /// `parent` returns when the cell has its next turn; `onEnd` stops the cell.
-  TurnTaker(WallTime time, Driver driver, Function<TurnReport, TurnToken> parent, Runnable onEnd) {
+  /// `parent` returns when the cell has its next turn; `onVerdict` runs off the clock; `onEnd` stops the cell.
+  TurnTaker(
+      WallTime time, Driver driver, Function<TurnReport, TurnToken> parent, Consumer<TurnVerdict> onVerdict,
+      Runnable onEnd) {
     this.driver = driver;
     this.time = time;
     this.parent = parent;
+    this.onVerdict = onVerdict;
     this.onEnd = onEnd;
   }
 
@@ -99,6 +105,7 @@ final class TurnTaker implements OperationObserver {
     TurnToken token = time.whileStopped(() -> {
       TurnSample sample = recorder.take(phaseNanos - turnStartNanos, hasBacklog);
       TurnToken next = parent.apply(new TurnReport(phase, phaseNanos, baseRate, sample));
+      onVerdict.accept(next.verdict());
       LockSupport.parkNanos(THAW_NANOS);
       return next;
     });
@@ -108,7 +115,7 @@ final class TurnTaker implements OperationObserver {
     untilNanos = token.untilNanos() < 0 ? NEVER : token.untilNanos();
     if (hasEnded) {
       onEnd.run();
-    } else if (token.equals(TurnToken.END_OF_PHASE)) {
+    } else if (token.endsPhase()) {
       driver.stop();
     } else if (token.baseRate() > 0) {
       baseRate = token.baseRate();

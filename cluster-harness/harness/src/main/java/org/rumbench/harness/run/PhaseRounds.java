@@ -17,6 +17,8 @@ import org.rumbench.result.PairedError;
 import org.rumbench.result.PairedStatistic;
 import org.rumbench.result.PairedValue;
 import org.rumbench.result.PhaseTurns;
+import org.rumbench.study.TurnVerdict;
+import org.rumbench.study.TurnVerdict.Round;
 
 /// The rounds of one phase: what each cell measured in them, and which are dropped. One owner.
 ///
@@ -47,6 +49,8 @@ final class PhaseRounds {
     final List<TurnSample> turns = new ArrayList<>();
     long stopWaitNanos;
     long clockNanos;
+    /// The latest round that it did not skip.
+    int latestRound;
     boolean hasBacklog;
     /// Whether it was behind when the latest round ended: with a backlog, or with a clock that skips the next round.
     boolean wasBehind;
@@ -82,6 +86,7 @@ final class PhaseRounds {
     track.clockNanos += sample.nanos();
     if (!sample.equals(TurnSample.NONE)) {
       track.hasBacklog = sample.hasBacklog();
+      track.latestRound = rounds;
     }
     track.hadLongPause |= observed.wasPaused() && sample.nanos() >= LONG_PAUSE_NANOS;
     if (track.hadLongPause) {
@@ -122,6 +127,16 @@ final class PhaseRounds {
     int counted = rounds - lost.cardinality();
     return planned > 0 && (cleanRounds() >= planned || 2 * counted >= 3 * planned
         || (counted == planned && 4 * cleanRounds() < planned) || rounds >= MAX_LENGTH_FACTOR * planned);
+  }
+
+  /// The verdict on a cell's latest turn, whose round must have ended.
+  TurnVerdict verdict(String cell) {
+    Track track = track(cell);
+    if (track.turns.isEmpty()) {
+      return TurnVerdict.KEEP_ALL;
+    }
+    Round unlessLost = disturbed.get(track.latestRound) ? Round.DISTURBED : Round.CLEAN;
+    return new TurnVerdict(lost.get(track.latestRound) ? Round.LOST : unlessLost, worstKept(track));
   }
 
   /// The records of the cells that ran the phase to its end. Those in `compared` get the errors of their ratios.
@@ -174,8 +189,19 @@ final class PhaseRounds {
     return someRounds.get(0, track.turns.size()).cardinality();
   }
 
+  private Round worstKept(Track track) {
+    if (!hasValues(track)) {
+      return Round.LOST;
+    }
+    return isBusy(track) ? Round.DISTURBED : Round.CLEAN;
+  }
+
   private BitSet dropped(Track track) {
-    return hasValues(track) ? (isBusy(track) ? lost : disturbed).get(0, track.turns.size()) : new BitSet();
+    return switch (worstKept(track)) {
+      case CLEAN -> disturbed.get(0, track.turns.size());
+      case DISTURBED -> lost.get(0, track.turns.size());
+      case LOST -> new BitSet();
+    };
   }
 
   private List<TurnSample> kept(Track track) {

@@ -93,7 +93,7 @@ final class TurnGroup {
         runRound(phase, rounds, isOpenLoop);
         for (Entry entry : in(phase)) {
           if (!isEnding && rounds.isComplete(entry.key())) {
-            entry.member.giveTurn(TurnToken.END_OF_PHASE);
+            entry.member.giveTurn(TurnToken.END_OF_PHASE.with(rounds.verdict(entry.key())));
           }
         }
       }
@@ -144,7 +144,7 @@ final class TurnGroup {
         continue;
       }
       awaitCooldown(); // The previous cell may have failed.
-      TurnMember.Observed observed = entry.member.giveTurn(token);
+      TurnMember.Observed observed = entry.member.giveTurn(token.with(rounds.verdict(entry.key())));
       probe.onTurnEnded();
       rounds.onTurn(entry.key(), entry.isIn(phase) ? entry.member.report().orElseThrow().sample() : TurnSample.NONE,
           observed);

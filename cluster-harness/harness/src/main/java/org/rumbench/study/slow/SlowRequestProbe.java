@@ -13,6 +13,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.PhaseStalls;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.study.Probe;
+import org.rumbench.study.TurnVerdict;
 import org.rumbench.workload.Operation;
 import org.rumbench.workload.OperationObserver;
 import org.rumbench.workload.OperationOutcome;
@@ -41,6 +42,7 @@ final class SlowRequestProbe implements Probe, OperationObserver {
   private @Nullable String selectedPhase;
   private int tracedPerPeriod = WARM_OPERATIONS;
   private long started;
+  private boolean hasTakenTurns;
 
   SlowRequestProbe(
       OperationPaths paths, Predicate<String> isSelected, GcWindows gc, CallOverlaps calls,
@@ -102,11 +104,25 @@ final class SlowRequestProbe implements Probe, OperationObserver {
   }
 
   @Override
+  public void afterTurn(TurnVerdict verdict) {
+    if (selectedPhase != null) {
+      histogram.endTurn(verdict);
+      writes.endTurn(verdict);
+      reads.endTurn(verdict);
+      stalls.endTurn(verdict);
+      hasTakenTurns = true;
+    }
+  }
+
+  @Override
   public void afterPhase(PhaseResult result) {
     if (selectedPhase != null) {
       observations.putAll(SlowRequestStudy.observations(selectedPhase, tailOf(histogram), hasBackgroundEvents));
       observations.putAll(SlowRequestStudy.observations(selectedPhase + ".writes", tailOf(writes), false));
       observations.putAll(SlowRequestStudy.observations(selectedPhase + SlowReads.SUFFIX, tailOf(reads), false));
+      if (hasTakenTurns) {
+        observations.put(selectedPhase + SlowRequestStudy.OMITS_DROPPED_ROUNDS, 1.0);
+      }
       stallsByPhase.put(selectedPhase, stalls.finish(result.totals().startNanos()));
       selectedPhase = null;
       tracedPerPeriod = WARM_OPERATIONS;

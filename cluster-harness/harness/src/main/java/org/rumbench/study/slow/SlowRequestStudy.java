@@ -26,6 +26,7 @@ import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
 import org.rumbench.result.Phase;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.StudyResult;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Study;
 import org.rumbench.study.StudyContext;
@@ -35,6 +36,8 @@ import org.rumbench.study.StudyContext;
 /// The metrics are `TIMED`, not `LATENCY`, so that an overloaded cell still shows its causes. They get no verdict.
 public final class SlowRequestStudy implements Study {
   static final String NAME = "slow";
+  /// Follows the name of a phase in an observation that older runs lack: their split and stalls cover every round.
+  static final String OMITS_DROPPED_ROUNDS = ".omitsDroppedRounds";
   /// Fewer slow requests are too few to split.
   static final int MIN_SLOW_REQUESTS = 10;
   static final MetricSpec REQUESTS = metric("requests", "Slow requests", "");
@@ -140,6 +143,12 @@ public final class SlowRequestStudy implements Study {
     }
     tail.meanNanos().forEach((cause, nanos) -> values.put(phase + ".meanNanos." + cause, (double) nanos));
     return values;
+  }
+
+  /// Whether the split and the stalls of a phase leave out its dropped rounds.
+  static boolean omitsDroppedRounds(Cell cell, String phase) {
+    StudyResult result = cell.studyResults().get(NAME);
+    return result != null && result.observations().containsKey(phase + OMITS_DROPPED_ROUNDS);
   }
 
   @Override

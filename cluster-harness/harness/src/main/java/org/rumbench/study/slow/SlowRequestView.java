@@ -38,12 +38,14 @@ final class SlowRequestView {
         100 * SlowRequestStudy.MIN_SLOW_REQUESTS);
     List<StudyView.Block> blocks = new ArrayList<>();
     for (String phase : phases) {
-      String title = "Slowest 1 % of requests in phase " + phase;
+      boolean hasDroppedRounds = includesDroppedRounds(summaries, phase);
+      String title = "Slowest 1 % of requests in phase " + phase + (hasDroppedRounds ? ", with dropped rounds" : "");
       List<StudyView.Bar> bars =
           summaries.stream().map(summary -> bar(summary, phase)).filter(bar -> !bar.parts().isEmpty()).toList();
       if (!bars.isEmpty()) {
         finding = backgroundWork(summaries, phase) + "Largest part of the slowest 1 % of requests in phase " + phase
             + ": " + largestParts(bars) + "."
+            + (hasDroppedRounds ? " Unlike the percentiles, this includes the rounds that were dropped." : "")
             + summaries.stream().map(summary -> caveats(summary, phase)).collect(Collectors.joining());
         blocks.add(new StudyView.Stacks(title + ": mean response time by cause", "ms", bars));
       }
@@ -72,6 +74,14 @@ final class SlowRequestView {
     // A run that recorded no stalls would show only its bars, which in a large sweep fill several screens.
     boolean isOpen = !stalls.isEmpty() || summaries.size() <= MAX_NAMED_BARS;
     return new StudyView(SlowRequestStudy.NAME, "Why was it slow?", finding, false, blocks, isOpen);
+  }
+
+  /// Only in older runs.
+  private static boolean includesDroppedRounds(List<CellSummary> summaries, String phase) {
+    return summaries.stream().flatMap(summary -> summary.measured().stream())
+        .filter(cell -> !SlowRequestStudy.omitsDroppedRounds(cell, phase))
+        .flatMap(cell -> cell.phase(phase).map(Phase::turns).stream())
+        .anyMatch(turns -> !turns.droppedRounds().isEmpty());
   }
 
   private static boolean isSizeTieredOnSharedDisk(Cell cell) {

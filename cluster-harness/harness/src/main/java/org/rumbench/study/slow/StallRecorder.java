@@ -2,6 +2,8 @@ package org.rumbench.study.slow;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.rumbench.cluster.trace.FileCall;
 import org.rumbench.cluster.trace.LatencyCause;
@@ -10,9 +12,10 @@ import org.rumbench.result.PhaseStalls;
 import org.rumbench.result.RequestStall;
 import org.rumbench.result.StallCall;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.study.TurnVerdict;
 
 /// Joins the overlapping slow requests of one phase into stalls, and keeps the longest. One owner; allocates nothing
-/// per request.
+/// per request. A stall ends with its turn, and is left out if the round is dropped.
 final class StallRecorder {
   static final long THRESHOLD_NANOS = 10_000_000;
   static final int CAPACITY = 100;
@@ -29,16 +32,57 @@ final class StallRecorder {
     long causeNanos;
     /// 0 without a call.
     long callNanos;
+
+    void clear() {
+      requests = 0;
+      longestNanos = 0;
+      explainedNanos = 0;
+    }
+  }
+
+  /// The longest of some stalls, and the number of all.
+  private static final class Longest {
+    final Stall[] stalls = new Stall[CAPACITY];
+    long count;
+
+    Longest() {
+      Arrays.setAll(stalls, _ -> new Stall());
+    }
+
+    /// Keeps `stall` if it is among the longest. Returns an empty one in exchange.
+    Stall offer(Stall stall) {
+      int shortest = 0;
+      for (int i = 1; i < CAPACITY; i++) {
+        shortest = stalls[i].longestNanos < stalls[shortest].longestNanos ? i : shortest;
+      }
+      Stall spare = stall;
+      if (stall.longestNanos > stalls[shortest].longestNanos) {
+        spare = stalls[shortest];
+        stalls[shortest] = stall;
+      }
+      spare.clear();
+      return spare;
+    }
+
+    void moveTo(Longest other) {
+      for (int i = 0; i < CAPACITY; i++) {
+        if (stalls[i].requests > 0) {
+          stalls[i] = other.offer(stalls[i]);
+        }
+      }
+      other.count += count;
+      count = 0;
+    }
   }
 
   private final RequestCauses causes;
-  private final Stall[] kept = new Stall[CAPACITY];
+  private final Longest turn = new Longest();
+  private final Map<TurnVerdict.Round, Longest> byRound = new EnumMap<>(TurnVerdict.Round.class);
   private Stall present = new Stall();
-  private long count;
+  private TurnVerdict verdict = TurnVerdict.KEEP_ALL;
 
   StallRecorder(RequestCauses causes) {
     this.causes = causes;
-    Arrays.setAll(kept, _ -> new Stall());
   }
 
   /// Takes each request, in the order of their ends.
@@ -75,25 +119,27 @@ final class StallRecorder {
     if (present.requests == 0) {
       return;
     }
-    count++;
-    int shortest = 0;
-    for (int i = 1; i < CAPACITY; i++) {
-      shortest = kept[i].longestNanos < kept[shortest].longestNanos ? i : shortest;
-    }
-    if (present.longestNanos > kept[shortest].longestNanos) {
-      Stall spare = kept[shortest];
-      kept[shortest] = present;
-      present = spare;
-    }
-    present.requests = 0;
-    present.longestNanos = 0;
-    present.explainedNanos = 0;
+    turn.count++;
+    present = turn.offer(present);
+  }
+
+  /// Files the stalls since the previous call under the round of `latest`.
+  void endTurn(TurnVerdict latest) {
+    verdict = latest;
+    endStall();
+    turn.moveTo(byRound.computeIfAbsent(latest.round(), _ -> new Longest()));
   }
 
   /// Ends the phase, which began at `startNanos`.
   PhaseStalls finish(long startNanos) {
-    endStall();
-    return new PhaseStalls(THRESHOLD_NANOS, count, Stream.of(kept)
+    endTurn(verdict);
+    Longest kept = new Longest();
+    byRound.forEach((round, stalls) -> {
+      if (verdict.keeps(round)) {
+        stalls.moveTo(kept);
+      }
+    });
+    return new PhaseStalls(THRESHOLD_NANOS, kept.count, Stream.of(kept.stalls)
         .filter(stall -> stall.requests > 0)
         .sorted(Comparator.comparingLong(stall -> stall.beginNanos))
         .map(stall -> recordOf(stall, startNanos))

@@ -71,14 +71,17 @@ final class StallTable {
         .flatMap(track -> track.stalls.longest().stream().map(stall -> new Stall(track, stall)))
         .sorted(Comparator.comparingLong(each -> -each.stall.longestNanos()))
         .toList();
+    String dropped = tracks.stream().anyMatch(track -> !track.droppedRounds().isEmpty() && omitsDroppedRounds(track))
+        ? " Dropped rounds are not counted."
+        : "";
     if (all.isEmpty()) {
-      return List.of(new StudyView.Note("No stalls: every traced request took less than " + threshold + "."));
+      return List.of(new StudyView.Note("No stalls: every traced request took less than " + threshold + "." + dropped));
     }
     long longStalls = all.stream().filter(each -> each.stall.longestNanos() >= LONG_STALL_NANOS).count();
     int listed = Math.min(all.size(), Math.clamp(longStalls, MIN_ROWS, MAX_ROWS));
     String note = "A stall is a period with requests of " + threshold + " or more outstanding. " + omission(all, listed)
-        + " The percentage is the cause's part of the longest request. An overlap with a file call is evidence, not "
-        + "proof. Times are since the start of the phase"
+        + dropped + " The percentage is the cause's part of the longest request. An overlap with a file call is "
+        + "evidence, not proof. Times are since the start of the phase"
         + (tracks.stream().allMatch(track -> track.phase.turns() != null)
             ? "; only designs that took turns in one group share them."
             : "; designs that took no turns ran one after another.");
@@ -121,16 +124,24 @@ final class StallTable {
         List.of("when", "design", "requests", "longest, ms", "during"), texts, true);
   }
 
-  private static Row row(Track track, RequestStall stall) {
+  private Row row(Track track, RequestStall stall) {
     Cell cell = track.cell;
     boolean isSimulated = cell != null && cell.isSimulated();
     boolean hasDisk = isSimulated || (cell != null && !cell.storage().equals("memory"));
     String during = cell != null && cell.hasMark(MarkKind.OWN_COUNTERS)
         ? "unknown: an external engine is not traced"
         : StallText.of(stall, isSimulated, hasDisk);
-    boolean isDropped = track.droppedRounds().contains((int) (stall.beginSeconds() * 1e9 / Turns.TURN_NANOS));
+    boolean isDropped = !omitsDroppedRounds(track)
+        && track.droppedRounds().contains((int) (stall.beginSeconds() * 1e9 / Turns.TURN_NANOS));
     return new Row(track, stall.beginSeconds(), track.name, String.format(Locale.ROOT, "%,d", stall.requests()),
         millis(stall.longestNanos()), (isDropped ? "in a dropped round, so in no percentile; " : "") + during);
+  }
+
+  /// The floor stores no observations, but was recorded like the designs beside it.
+  private boolean omitsDroppedRounds(Track track) {
+    return track.cell == null
+        ? tracks.stream().anyMatch(other -> other.cell != null && other.isBeside(track) && omitsDroppedRounds(other))
+        : SlowRequestStudy.omitsDroppedRounds(track.cell, track.phase.name());
   }
 
   /// The cells of a group drop the same rounds, so the first of them adds the rows.

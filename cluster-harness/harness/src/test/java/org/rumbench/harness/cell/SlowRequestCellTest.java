@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +31,10 @@ import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricValue;
 import org.rumbench.result.Phase;
+import org.rumbench.result.PhaseTurns;
 import org.rumbench.result.RunStore;
+import org.rumbench.study.TurnVerdict;
+import org.rumbench.study.TurnVerdict.Round;
 import org.rumbench.study.slow.SlowRequestStudy;
 
 /// Plants a cause in a simulated cell and expects the slow-request study to name it.
@@ -279,7 +283,48 @@ class SlowRequestCellTest {
     return run(settings).cell();
   }
 
+  /// The test is the parent of a real cell, and drops its second turn.
+  @Test
+  void leavesOutTheRequestsOfADroppedRound() throws IOException {
+    CellRun run = prepare("target=engine,storage=memory,run.rate=2000,run.seconds=60");
+    List<Long> operations = new ArrayList<>();
+    run.takeTurns(report -> {
+      if (!report.phase().equals(Phase.RUN)) {
+        return TurnToken.END_OF_PHASE;
+      }
+      int turns = operations.size();
+      operations.add(report.sample().operations());
+      TurnToken token = turns == 3 ? TurnToken.END_OF_PHASE : new TurnToken(report.phaseNanos() + 200_000_000, 0);
+      TurnVerdict verdict = new TurnVerdict(turns == 2 ? Round.DISTURBED : Round.CLEAN, Round.CLEAN);
+      return TurnToken.decode(token.with(verdict).encode());
+    });
+
+    Cell cell = run.run().cell();
+
+    assertThat(operations.get(2)).isPositive();
+    assertThat(Objects.requireNonNull(cell.studyResults().get("slow")).observations())
+        .containsEntry("run.requests", (double) (cell.phases().getLast().okOperations() - operations.get(2)))
+        .containsKey("run.omitsDroppedRounds");
+  }
+
+  @Test
+  void saysThatTheSplitOfAnOlderRunIncludesDroppedRounds() throws IOException {
+    Cell plain = cell("run.seconds=1");
+    PhaseTurns turns = new PhaseTurns(4, List.of(1), false, 0, null, List.of());
+    Cell older = plain.withPhases(plain.phases().stream().map(phase -> phase.withTurns(turns)).toList());
+
+    StudyView view = new SlowRequestStudy().present(RunStore.load(GoldenRun.unpack("node-loss", directory)),
+        List.of(new CellSummary(older.design(), older.sweep(), List.of(older))));
+
+    assertThat(view.finding()).contains("this includes the rounds that were dropped");
+    assertThat(((StudyView.Stacks) view.blocks().getFirst()).title()).contains("with dropped rounds");
+  }
+
   private CellResult run(String... settings) throws IOException {
+    return prepare(settings).run();
+  }
+
+  private CellRun prepare(String... settings) throws IOException {
     TreeMap<String, String> given = new TreeMap<>();
     for (String setting : String.join(",", settings).split(",", -1)) {
       String[] pair = setting.split("=", 2);
@@ -290,6 +335,6 @@ class SlowRequestCellTest {
     PlannedCell cell = plan.cells().stream().filter(each -> each.role() != PlannedCell.Role.FLOOR).findFirst()
         .orElseThrow();
     String output = Files.createTempDirectory(directory, "output").toString();
-    return new CellRun(new CellRequest(cell, output, directory.toString()), line -> {}).run();
+    return new CellRun(new CellRequest(cell, output, directory.toString()), line -> {});
   }
 }

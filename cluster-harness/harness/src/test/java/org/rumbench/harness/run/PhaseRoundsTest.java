@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.rumbench.harness.run.TurnMember.Observed;
 import org.rumbench.result.PairedError;
 import org.rumbench.result.PairedValue;
 import org.rumbench.result.PhaseTurns;
+import org.rumbench.study.TurnVerdict;
 
 final class PhaseRoundsTest {
   private static final int PLANNED = 32;
@@ -31,6 +33,29 @@ final class PhaseRoundsTest {
       rounds.onRoundEnded(isDisturbed.test(round));
     }
     return rounds.records(CELLS, CELLS);
+  }
+
+  /// With 30 disturbed rounds the machine is busy, and only the lost rounds are dropped.
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3, 30})
+  void theVerdictsDropTheSameTurnsAsTheRecord(int disturbedRounds) {
+    PhaseRounds rounds = new PhaseRounds(true, 0);
+    rounds.join("only", PLANNED);
+    Map<Integer, TurnVerdict.Round> told = new TreeMap<>();
+    for (int round = 0; !rounds.isComplete("only"); round++) {
+      boolean isSkipped = round > 2 && round < 7;
+      rounds.onTurn("only", isSkipped ? TurnSample.NONE : turn(round == 2 ? 5 : 1, 100, false),
+          new Observed(round == 2, 0));
+      rounds.onRoundEnded(round >= 10 && round < 10 + disturbedRounds);
+      told.put(isSkipped ? 2 : round, rounds.verdict("only").round());
+    }
+
+    List<Integer> dropped =
+        Objects.requireNonNull(rounds.records(List.of("only"), List.of()).get("only")).droppedRounds();
+    assertThat(dropped).contains(2);
+    assertThat(dropped.contains(10)).isEqualTo(disturbedRounds == 3);
+    assertThat(told).allSatisfy((round, kind) ->
+        assertThat(rounds.verdict("only").keeps(kind)).as("round %d", round).isEqualTo(!dropped.contains(round)));
   }
 
   private static TurnSample turn(int rounds, long operations, boolean hasBacklog) {

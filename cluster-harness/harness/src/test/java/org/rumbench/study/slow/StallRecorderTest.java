@@ -29,6 +29,8 @@ import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageFile;
 import org.rumbench.storage.sim.MemoryMedium;
+import org.rumbench.study.TurnVerdict;
+import org.rumbench.study.TurnVerdict.Round;
 
 /// Plants stalls on two nodes that share a disk, and expects each to be named. The test moves the clock, and decides
 /// when an fsync ends.
@@ -193,6 +195,21 @@ class StallRecorderTest {
 
     assertThat(recorder.finish(0).count()).isEqualTo(3_000);
     assertThat(allocatedBytes / 2_000).isZero();
+  }
+
+  @Test
+  void theStallsOfADroppedRoundDisplaceNoOther() {
+    waitForCpu(0, 12);
+    recorder.endTurn(new TurnVerdict(Round.CLEAN, Round.CLEAN));
+    for (int i = 1; i <= StallRecorder.CAPACITY; i++) {
+      waitForCpu(100L * i, 100L * i + 50);
+    }
+    recorder.endTurn(new TurnVerdict(Round.DISTURBED, Round.CLEAN));
+
+    PhaseStalls stalls = recorder.finish(0);
+
+    assertThat(stalls.count()).isEqualTo(1);
+    assertThat(stalls.longest()).map(RequestStall::longestNanos).containsExactly(12 * MS);
   }
 
   private void read(Runnable during) {
