@@ -21,6 +21,7 @@ import org.rumbench.report.draw.Chart;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.DroppedRounds;
 import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.Legend;
 import org.rumbench.report.draw.LineChart;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Palette;
@@ -218,6 +219,7 @@ final class StudySection {
     List<Figures.Key> keys = new ArrayList<>(series.stream().map(StudySection::key).distinct().toList());
     if (!dropped.isEmpty()) {
       keys.add(DroppedRounds.KEY);
+      keys.add(new Figures.Key(Legend.NOTE, "A point covers the time before it, so a spike can follow its band."));
     }
     List<Figures.Key> legend = WarningLegend.append(keys, drawn, metrics);
     return isWide
