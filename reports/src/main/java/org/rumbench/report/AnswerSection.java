@@ -2,6 +2,7 @@ package org.rumbench.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
@@ -13,6 +14,7 @@ import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.RunWarnings;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.TailSimulation;
 import org.rumbench.analysis.Unfinished;
 import org.rumbench.analysis.Warning;
 import org.rumbench.report.draw.AnswerPicture;
@@ -47,8 +49,12 @@ final class AnswerSection {
   record Parts(String first, String later) {}
 
   /// `whole` has the variants too. `heading` is what ran, a line each. `advice` is HTML that follows the sentences.
-  static Parts html(RunRecord whole, View view, RunAnswer answer, List<String> heading, String advice) {
-    String next = NextStep.of(whole, answer).map(AnswerSection::html).orElse("");
+  static Parts html(
+      RunRecord whole, View view, RunAnswer answer, List<String> heading, String advice,
+      Optional<TailSimulation> simulation) {
+    Optional<NextStep> step = NextStep.of(whole, answer);
+    String next = simulation.map(each -> each.nextStep(whole, step, whole.id())).orElse(step)
+        .map(AnswerSection::html).orElse("");
     if (view.summaries().isEmpty()) {
       String nothing = Page.paragraph("answer", "Nothing was measured.");
       String first =
@@ -75,11 +81,12 @@ final class AnswerSection {
     }
     String template = "";
     if (isTableFirst) {
-      template = keepScreen(view, heading, answer, table::draw, table.caption() + " " + Placing.LEGEND);
+      template = keepScreen(view, heading, answer, table::draw, table.caption() + " " + Placing.LEGEND,
+          simulation.filter(TailSimulation::hasTable));
     } else if (!chart.isEmpty()) {
       template = keepScreen(view, heading, answer, answer.chart() == null
           ? width -> Legend.above(picture(view, cards).draw(width), cards.legend())
-          : view.figures().last(), String.join(" ", finding.conditions()));
+          : view.figures().last(), String.join(" ", finding.conditions()), Optional.empty());
     }
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> {
       view.figures().keep(
@@ -99,9 +106,11 @@ final class AnswerSection {
         .map(each -> Page.paragraph("note", each)).collect(Collectors.joining());
     // The only default of a what-if is the first row of its variants.
     boolean isTableOpen = isTableFirst && !isOneDefault(view);
-    String first = "<section id=\"answer\">\n" + text(answer, advice)
+    String measured = text(answer, advice)
         + (isTableOpen ? table.html() + chart : chart)
-        + (isTableFirst ? "" : belowChart(answer, table))
+        + (isTableFirst ? "" : belowChart(answer, table));
+    String first = "<section id=\"answer\">\n"
+        + simulation.map(each -> SimulatedSection.beside(measured, view, each)).orElse(measured)
         + next
         + "<details class=\"data conditions\"><summary>Conditions</summary>\n" + conditions + "</details>\n"
         + template + "</section>\n";
@@ -133,9 +142,18 @@ final class AnswerSection {
   }
 
   /// Registers the drawing of the whole screen for export, and returns it as a template for the page's script.
-  private static String keepScreen(View view, List<String> heading, RunAnswer answer, Chart chart, String note) {
+  private static String keepScreen(
+      View view, List<String> heading, RunAnswer answer, Chart chart, String note,
+      Optional<TailSimulation> simulation) {
     List<String> notes = List.of(answer.details(), Warning.line(answer.warnings()), note);
-    Chart screen = width -> screen(view, heading, answer.lines(), notes, chart.draw(width - 2 * MARGIN));
+    Chart screen = width -> {
+      Svg measured = chart.draw(width - 2 * MARGIN);
+      return simulation
+          .map(each -> screen(view, heading, "", List.of(),
+              stacked(part(TailSimulation.MEASURED, answer.lines(), notes, measured),
+                  part(view, each, measured.width()))))
+          .orElseGet(() -> screen(view, heading, answer.lines(), notes, measured));
+    };
     view.figures().keep(SCREEN, WIDTH, List.of(), screen);
     return "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
   }
@@ -167,17 +185,47 @@ final class AnswerSection {
     add(lines, "axis", "Rumbench · " + view.run().id() + " · " + Text.moment(view.run().provenance().startTime()), width, 24);
     add(lines, "question", view.run().experiment().question(), width / 1.8, 27);
     heading.forEach(each -> add(lines, "axis", each, width, 18));
-    lead.lines().forEach(each -> add(lines, "answer", each, width / 1.35, 24));
-    notes.forEach(each -> add(lines, "axis", each, width, 18));
+    addAnswer(lines, lead, notes, width);
     double height = MARGIN + lines.stream().mapToDouble(Line::height).sum() + 12;
     Svg screen = new Svg(width + 2 * MARGIN, height + picture.height() + MARGIN, "Rumbench: " + view.run().experiment().question());
     screen.rectangle("paper", 0, 0, screen.width(), screen.height(), "");
-    double y = MARGIN;
+    write(screen, lines, MARGIN);
+    return screen.with(MARGIN, height, picture);
+  }
+
+  private static Svg part(View view, TailSimulation simulation, double width) {
+    List<String> notes = List.of(Warning.line(simulation.warnings()), simulation.table().remarks());
+    Svg table = new BarTable(view, simulation.table()).draw(width);
+    return part(simulation.heading(), String.join("\n", simulation.sentences()), notes, table);
+  }
+
+  /// The measured or the simulated part of a quickstart's screen.
+  private static Svg part(String heading, String lead, List<String> notes, Svg picture) {
+    List<Line> lines = new ArrayList<>();
+    add(lines, "question", heading, picture.width() / 1.8, 27);
+    addAnswer(lines, lead, notes, picture.width());
+    double height = lines.stream().mapToDouble(Line::height).sum() + 12;
+    Svg part = new Svg(picture.width(), height + picture.height(), heading);
+    write(part, lines, 0);
+    return part.with(0, height, picture);
+  }
+
+  private static Svg stacked(Svg upper, Svg lower) {
+    return new Svg(upper.width(), upper.height() + MARGIN + lower.height(), upper.label())
+        .with(0, 0, upper).with(0, upper.height() + MARGIN, lower);
+  }
+
+  private static void addAnswer(List<Line> lines, String lead, List<String> notes, double width) {
+    lead.lines().forEach(each -> add(lines, "answer", each, width / 1.35, 24));
+    notes.forEach(each -> add(lines, "axis", each, width, 18));
+  }
+
+  private static void write(Svg svg, List<Line> lines, double margin) {
+    double y = margin;
     for (Line line : lines) {
       y += line.height;
-      screen.label(line.style, MARGIN, y - 7, "start", line.text);
+      svg.label(line.style, margin, y - 7, "start", line.text);
     }
-    return screen.with(MARGIN, height, picture);
   }
 
   /// Adds a text in as many lines as it takes; `room` is the width divided by the relative font size.

@@ -23,6 +23,7 @@ import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.PlanWords;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.TailSimulation;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.report.draw.Figures;
@@ -49,9 +50,10 @@ public final class ReportPage {
   private static final String NOTICE = "notice";
   private static final int MAX_NAMED_POINTS = 5;
 
-  /// What a page gets from beside the record: the tails over time, and finished HTML.
+  /// What a page gets from beside the record: the tails over time, finished HTML, and a quickstart's simulation.
   private record Extras(
-      Map<String, SortedMap<Double, Double>> tails, String departures, String files, String siteLinks) {}
+      Map<String, SortedMap<Double, Double>> tails, String departures, String files, String siteLinks,
+      Optional<TailSimulation> simulation) {}
 
   private ReportPage() {}
 
@@ -64,7 +66,8 @@ public final class ReportPage {
   public static String render(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
     String files = RunArchive.isSummary(run.directory()) ? SUMMARY_NOTE : EnvironmentSection.files(view);
-    return render(run.record(), view, studies, new Extras(TailOverTime.of(run), DepartureSection.html(run), files, ""));
+    return render(run.record(), view, studies,
+        new Extras(TailOverTime.of(run), DepartureSection.html(run), files, "", TailSimulation.of(run)));
   }
 
   /// The same for a page of a site, which has its raw data in one archive beside it.
@@ -74,7 +77,7 @@ public final class ReportPage {
     String files = "<p>Raw data: <a href=\"./" + Text.escape(link) + "\">" + Text.escape(archive) + "</a></p>\n"
         + (RunArchive.isSummary(run.directory()) ? SUMMARY_NOTE : "");
     return render(run.record(), View.of(run.record(), run.timeline(), histograms(run), link), studies,
-        new Extras(TailOverTime.of(run), DepartureSection.html(run), files, site.html()));
+        new Extras(TailOverTime.of(run), DepartureSection.html(run), files, site.html(), TailSimulation.of(run)));
   }
 
   private static Map<String, Histogram> histograms(StoredRun run) throws IOException {
@@ -102,7 +105,8 @@ public final class ReportPage {
   /// @param histograms histograms by the file name that latency summaries give; missing ones are left out of curves
   public static String render(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
     View view = View.of(run, timeline, histograms);
-    return render(run, view, List.of(), new Extras(Map.of(), "", EnvironmentSection.files(view), ""));
+    return render(
+        run, view, List.of(), new Extras(Map.of(), "", EnvironmentSection.files(view), "", Optional.empty()));
   }
 
   /// Draws every figure of a stored run as an SVG file of its own, by file name in the order of the page.
@@ -138,7 +142,8 @@ public final class ReportPage {
 
   private static Figures drawn(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
-    String ignored = render(run.record(), view, studies, new Extras(TailOverTime.of(run), "", "", ""));
+    String ignored =
+        render(run.record(), view, studies, new Extras(TailOverTime.of(run), "", "", "", TailSimulation.of(run)));
     return view.figures();
   }
 
@@ -158,8 +163,8 @@ public final class ReportPage {
     RunRecord run = view.run();
     RunAnswer answer = WhatIf.answer(whole, studies);
     Optional<WhatIf> whatIf = WhatIf.of(whole);
-    AnswerSection.Parts parts =
-        AnswerSection.html(whole, view, answer, headlines(run), whatIf.map(WhatIfSection::advisedLines).orElse(""));
+    AnswerSection.Parts parts = AnswerSection.html(
+        whole, view, answer, headlines(run), whatIf.map(WhatIfSection::advisedLines).orElse(""), extras.simulation);
     StringBuilder body = new StringBuilder(header(run)).append(parts.first());
     whatIf.ifPresent(each -> body.append(WhatIfSection.html(each)));
     boolean showsTimings = run.experiment().showsTimings();

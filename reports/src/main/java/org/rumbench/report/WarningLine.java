@@ -15,10 +15,11 @@ final class WarningLine {
     if (warnings.isEmpty()) {
       return "";
     }
+    String line = Warning.line(warnings);
     return Stream.concat(Warning.details(warnings).stream(), Warning.lines(warnings).stream())
         .map(each -> Page.paragraph("", each))
         .collect(Collectors.joining("",
-            "<details class=\"warnings\"><summary>" + Text.escape(Warning.line(warnings)) + "</summary>\n",
+            "<details class=\"warnings\"><summary>" + Text.escape(line.isEmpty() ? "Details" : line) + "</summary>\n",
             "</details>\n"));
   }
 }

@@ -110,7 +110,7 @@ final class ReportPageTest {
   @Test
   void answersOnTheFirstScreen() {
     String screen = quickstart.split("<template", 2)[0];
-    assertThat(screen).containsPattern("Write amplification, best first: bitcask [0-9.]+")
+    assertThat(screen).containsPattern("Write amplification is low(er|est) for bitcask")
         .contains("it takes 5 repeats")
         .contains("Not comparable: tiered did not sustain the offered rate", "(add --set run.rate=");
     for (String column : List.of("update p99", "read p99", "throughput", "write amplification", "read amplification",

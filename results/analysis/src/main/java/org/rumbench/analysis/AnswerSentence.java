@@ -28,10 +28,22 @@ final class AnswerSentence {
 
   private final RunAnswer.Kind kind;
   private final Rivals rivals;
+  /// Whether the table has all values, so that a sentence need only say what follows from them.
+  private final boolean isOverview;
 
   AnswerSentence(RunRecord run, RunAnswer.Kind kind) {
+    this(run, kind, false);
+  }
+
+  private AnswerSentence(RunRecord run, RunAnswer.Kind kind, boolean isOverview) {
     this.kind = kind;
     this.rivals = new Rivals(run, kind);
+    this.isOverview = isOverview;
+  }
+
+  /// For the designs of one point, above a table with the same metrics.
+  static AnswerSentence ofOverview(RunRecord run) {
+    return new AnswerSentence(run, RunAnswer.Kind.DESIGNS, true);
   }
 
   /// In the order of the metrics, but differences first; empty if nothing was measured.
@@ -102,6 +114,10 @@ final class AnswerSentence {
 
   private List<String> differences(Metric metric, List<PairVerdict> verdicts) {
     boolean isOfOnePoint = rivals.points().size() == 1 || isOfOnePreparedPoint(metric);
+    Optional<String> finding = isOverview && isOfOnePoint ? lead(metric, verdicts) : Optional.empty();
+    if (finding.isPresent()) {
+      return List.of(finding.get());
+    }
     if (kind != RunAnswer.Kind.BASELINE) {
       return List.of(isOfOnePoint ? noun(metric) + inOrder(verdicts) + "." : byPoint(metric, verdicts));
     }
@@ -111,6 +127,36 @@ final class AnswerSentence {
         : grouped(verdicts, each -> each.subject().design()).values().stream()
             .filter(some -> some.stream().anyMatch(PairVerdict::isDecided))
             .map(some -> againstBaselineByPoint(metric, some)).toList();
+  }
+
+  /// Which designs the best one beats, and by how much at most. Empty if it beats none.
+  private Optional<String> lead(Metric metric, List<PairVerdict> verdicts) {
+    Collection<List<PairVerdict>> designs = grouped(verdicts, each -> each.subject().name()).values();
+    List<Placing> beaten = designs.stream().map(own -> Placing.of(own, false))
+        .filter(each -> each.words().equals(Placing.WORSE))
+        .sorted(Comparator.comparingDouble(Placing::factor)).toList();
+    List<PairVerdict> pairs = beaten.stream().flatMap(each -> Stream.ofNullable(each.toBest())).toList();
+    if (pairs.stream().map(each -> each.reference().name()).distinct().count() != 1 || !beaten.getLast().hasRatio()) {
+      return Optional.empty();
+    }
+    PairVerdict widest = pairs.getLast();
+    String best = starred(metric, widest.reference());
+    String worst = starred(metric, widest.subject());
+    String factor = RatioInterval.number(beaten.getLast().factor());
+    if (pairs.size() > 1 && pairs.size() == measured(metric).size() - 1) {
+      return Optional.of(metric.isMoreBetter()
+          ? "%s is highest for %s, at %s times that of %s.".formatted(bareNoun(metric), best, factor, worst)
+          : "%s is lowest for %s; that of %s is %s times as high.".formatted(bareNoun(metric), best, worst, factor));
+    }
+    return Optional.of("%s is %s for %s than for %s, by a factor of %s%s.".formatted(
+        bareNoun(metric), metric.isMoreBetter() ? "higher" : "lower", best,
+        list(pairs.stream().map(each -> starred(metric, each.subject())).toList()),
+        pairs.size() > 1 ? "up to " : "", factor));
+  }
+
+  /// The name of a design, with an asterisk if a warning affects its value.
+  private static String starred(Metric metric, CellSummary summary) {
+    return Headlines.design(metric, summary.design()) + (summary.doubts(metric).isEmpty() ? "" : "*");
   }
 
   /// A store's ageing and its only workload each have their own metrics, so neither needs to be named.

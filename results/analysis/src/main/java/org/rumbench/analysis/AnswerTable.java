@@ -207,7 +207,7 @@ public record AnswerTable(
     }
     DrainedThroughput.note(metrics).ifPresent(notes::add);
     if (metrics.stream().anyMatch(metric -> metric.unit().equals("op/s"))) {
-      DriverTime.sentence(run).or(() -> HarnessShare.sentence(run)).ifPresent(notes::add);
+      DriverTime.sentence(run).ifPresent(notes::add);
     }
     if (metrics.stream().anyMatch(Metric::isTimed)) {
       new FreeTime(run).note().ifPresent(notes::add);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.result.Cell;
@@ -35,6 +36,20 @@ final class CpuContention {
     Remedy remedy = hadPriority ? Remedy.advice("use more cores") : Remedy.set("requestsFirst", true);
     return Stream.of(sentences(run, metrics)).filter(each -> !each.isEmpty())
         .map(each -> new Warning(Warning.Group.NOISY_MACHINE, SUMMARY, remedy, each));
+  }
+
+  /// Leaves the first screen one remark on tails that are mostly CPU wait: the sentence of [UndecidedTails], or else
+  /// the warning. A longer run would not help them. Outside load and a cold JVM are other causes, and stay.
+  static List<Warning> saidOnce(RunRecord run, AnswerTable table, List<Warning> warnings) {
+    if (warnings.stream().noneMatch(each -> each.summary().equals(SUMMARY))) {
+      return warnings;
+    }
+    boolean hasSentence = UndecidedTails.sentence(run, table).isPresent();
+    boolean isCold = run.cells().stream().flatMap(cell -> cell.marks().stream())
+        .anyMatch(mark -> mark.kind() == MarkKind.COLD_JVM && Phase.RUN.equals(mark.phase()));
+    Predicate<Warning> isRepeated =
+        each -> each.summary().equals(SUMMARY) ? hasSentence : each.isOfShortLatencyPhase() && !isCold;
+    return warnings.stream().map(each -> isRepeated.test(each) ? each.forDetails() : each).toList();
   }
 
   /// The finding's sentences on phase `run`; empty if no tail is mostly such a wait, or if no metric is a latency.

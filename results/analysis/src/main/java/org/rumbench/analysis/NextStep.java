@@ -139,6 +139,13 @@ public record NextStep(String purpose, String command, String experiment, Map<St
     return Stream.concat(Warning.lines(answer.warnings()).stream(), ofPairs).toList();
   }
 
+  /// The same step after a run that has compared the tails in a simulation already.
+  NextStep afterSimulatedTails() {
+    return experiment.equals(TAIL_LATENCY)
+        ? new NextStep("for each design's highest load, and its tails with a rate limit", command, experiment, settings)
+        : this;
+  }
+
   /// Whether it continues the run instead of starting a new one.
   public boolean isResume() {
     return command.startsWith(RESUME);

@@ -69,12 +69,14 @@ public record RunAnswer(
         + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))
         + PreparedMetrics.sentence(run)
         + requestsFirst(run) + oneWriter(run) + " " + ReplacedRepeats.sentence(whole);
-    return new RunAnswer(answer.sentence, details.strip(), answer.table,
+    List<Warning> warnings =
         Stream.of(failures(run, answer), ShortReplays.warnings(whole), MissingValue.warnings(run), importWarnings(run),
             driverLimit(run, answer),
             new PairedFinding(run, answer.metrics).warnings().stream(), answer.warnings.stream(),
             CpuContention.warnings(run, answer.metrics), scarcePercentiles(run))
-            .flatMap(each -> each).distinct().toList(),
+            .flatMap(each -> each).distinct().toList();
+    return new RunAnswer(answer.sentence, details.strip(), answer.table,
+        CpuContention.saidOnce(run, answer.table, warnings),
         answer.metrics, answer.comparison, answer.chart, answer.study);
   }
 
@@ -104,7 +106,11 @@ public record RunAnswer(
 
   /// The sentences, a line each.
   public String lines() {
-    return sentence.replaceAll("\\. (?=[A-Z])", ".\n");
+    return lines(sentence);
+  }
+
+  static String lines(String sentences) {
+    return sentences.replaceAll("\\. (?=[A-Z])", ".\n");
   }
 
   private static Stream<Warning> scarcePercentiles(RunRecord run) {
@@ -219,7 +225,7 @@ public record RunAnswer(
             .toList();
     // A suite's means stand for its timings at all points.
     String means = kind == Kind.DESIGNS ? SuiteMean.sentences(run, metrics) : "";
-    AnswerSentence sentences = new AnswerSentence(run, kind);
+    AnswerSentence sentences = isOverview ? AnswerSentence.ofOverview(run) : new AnswerSentence(run, kind);
     String sentence = means.isEmpty() ? sentences.of(stated) : stated.stream()
         .filter(Set.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN)::contains)
         .flatMap(metric -> sentences.atFirstPoint(metric).stream()).collect(Collectors.joining(" ", means, ""));

@@ -32,6 +32,8 @@ public final class RunFinding {
   /// The conditions under which the metrics hold.
   public List<String> conditions() {
     return Stream.of(Footprint.describe(run), PairedFinding.droppedRounds(run),
+        HarnessShare.sentence(run)
+            .filter(_ -> run.experiment().showsTimings() && DriverTime.sentence(run).isEmpty()).orElse(""),
         String.join(" ", new PairedFinding(run, metrics).remarks()),
         Headlines.hasBinding(CellSummary.of(run), metrics) ? Headlines.BINDING : "",
         Footprint.hasFewKeys(run)

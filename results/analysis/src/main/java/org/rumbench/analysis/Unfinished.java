@@ -42,11 +42,16 @@ public final class Unfinished {
     return "Unfinished: " + counts();
   }
 
+  /// The same for one of several runs, such as "The base".
+  String sentenceOn(String subject) {
+    return subject + " is unfinished: " + counts();
+  }
+
   /// A sentence for each of two compared runs that is unfinished.
   public static List<String> sentences(RunRecord base, RunRecord candidate) {
     return Stream.concat(
-        of(base).map(each -> "The base is unfinished: " + each.counts()).stream(),
-        of(candidate).map(each -> "The candidate is unfinished: " + each.counts()).stream()).toList();
+        of(base).map(each -> each.sentenceOn("The base")).stream(),
+        of(candidate).map(each -> each.sentenceOn("The candidate")).stream()).toList();
   }
 
   private String counts() {
@@ -57,17 +62,13 @@ public final class Unfinished {
   /// A resume keeps the settings, so it is the step only if the host caused every failure. `directory` is null
   /// for a copy that cannot be resumed.
   Optional<NextStep> nextStep(@Nullable String directory) {
-    List<Cell> repeating = failed.stream()
-        .filter(cell -> failures(cell).noneMatch(mark -> mark.cause() == MarkCause.HOST_RESOURCES)).toList();
-    Remedy remedy = Remedy.merged(repeating.stream().flatMap(this::remedies).toList());
+    Remedy remedy = Remedy.merged(repeating().flatMap(this::remedies).toList());
     String command = run.provenance().commandLine();
     if (!remedy.settings().isEmpty()) {
       return anew("to address the failure in a new run", remedy.addedTo(command), remedy.settings());
     }
-    if (!repeating.isEmpty()) {
-      Cell first = repeating.getFirst();
-      String reason = failures(first).findFirst().orElseThrow().reason().lines().findFirst().orElse("");
-      return anew("fix the failure of " + first.id() + " (" + reason + "), and run again", command, Map.of());
+    if (!isResumable()) {
+      return anew("fix the failure of " + firstFailure().orElseThrow() + ", and run again", command, Map.of());
     }
     if (directory == null || isOfDrivers()) {
       return anew("to measure all cells in a new run", command, Map.of());
@@ -75,6 +76,21 @@ public final class Unfinished {
     String purpose =
         "to finish the run" + (failed.isEmpty() ? "" : " once the disk space, memory or open files suffice");
     return Optional.of(new NextStep(purpose, resumeCommand(run, directory), "", Map.of()));
+  }
+
+  boolean isResumable() {
+    return repeating().findAny().isEmpty();
+  }
+
+  /// The failed cells that would fail again.
+  private Stream<Cell> repeating() {
+    return failed.stream().filter(cell -> failures(cell).noneMatch(mark -> mark.cause() == MarkCause.HOST_RESOURCES));
+  }
+
+  /// The first of them, with its reason in parentheses.
+  Optional<String> firstFailure() {
+    return repeating().findFirst().map(cell ->
+        cell.id() + " (" + failures(cell).findFirst().orElseThrow().reason().lines().findFirst().orElse("") + ")");
   }
 
   private Stream<Remedy> remedies(Cell cell) {
@@ -103,8 +119,12 @@ public final class Unfinished {
   public static String resumeCommand(RunRecord run, String directory) {
     String data = run.provenance().configuration().getOrDefault("data.dir", "-");
     return NextStep.RESUME + ShellWords.quoted(directory)
-        + PLUGINS.matcher(run.provenance().commandLine()).results()
-            .map(MatchResult::group).collect(Collectors.joining())
-        + (data.equals("-") ? "" : " --set " + ShellWords.quoted("data.dir=" + data));
+        + pluginOptions(run) + (data.equals("-") ? "" : " --set " + ShellWords.quoted("data.dir=" + data));
+  }
+
+  /// The `--plugins` of a run's command, each after a space.
+  public static String pluginOptions(RunRecord run) {
+    return PLUGINS.matcher(run.provenance().commandLine()).results()
+        .map(MatchResult::group).collect(Collectors.joining());
   }
 }

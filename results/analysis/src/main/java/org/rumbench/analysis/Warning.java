@@ -13,9 +13,11 @@ import java.util.stream.Collectors;
 /// @param summary a few words for the line of its group
 /// @param remedy  what would lift it
 /// @param detail  a sentence with the cause, and the metrics and designs that it affects
-public record Warning(Group group, String summary, Remedy remedy, String detail) {
+/// @param isForDetails whether the first screen omits it, because another remark there covers the same values
+public record Warning(Group group, String summary, Remedy remedy, String detail, boolean isForDetails) {
   /// Summaries of what a run is too short for.
   static final String LATENCY = "latency";
+  static final String RAREST_STALLS = "perhaps the rarest stalls";
   static final String AMPLIFICATION = "amplification";
 
   /// In the order of display.
@@ -39,6 +41,11 @@ public record Warning(Group group, String summary, Remedy remedy, String detail)
     }
   }
 
+  /// One that the first screen shows.
+  public Warning(Group group, String summary, Remedy remedy, String detail) {
+    this(group, summary, remedy, detail, false);
+  }
+
   /// One whose summary says it all.
   Warning(Group group, String summary, Remedy remedy) {
     this(group, summary, remedy, summary + ".");
@@ -49,10 +56,18 @@ public record Warning(Group group, String summary, Remedy remedy, String detail)
     return group == Group.TOO_SHORT && !summary.equals(AMPLIFICATION);
   }
 
+  boolean isOfShortLatencyPhase() {
+    return group == Group.TOO_SHORT && (summary.equals(LATENCY) || summary.equals(RAREST_STALLS));
+  }
+
+  Warning forDetails() {
+    return new Warning(group, summary, remedy, detail, true);
+  }
+
   /// All in one line, for the first screen: `Noisy machine: other load. Run too short for latency.`
   public static String line(List<Warning> warnings) {
-    return String.join(" ",
-        lines(warnings.stream().map(each -> new Warning(each.group, each.summary, Remedy.NONE)).toList()));
+    return String.join(" ", lines(warnings.stream().filter(each -> !each.isForDetails)
+        .map(each -> new Warning(each.group, each.summary, Remedy.NONE)).toList()));
   }
 
   /// A line for each group that occurs, with the remedies: `Run too short for latency (add --seconds 180).`

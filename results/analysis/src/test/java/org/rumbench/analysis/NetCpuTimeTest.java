@@ -38,19 +38,20 @@ final class NetCpuTimeTest {
   }
 
   @Test
-  void theCaptionGivesTheHarnessShareAndPointsToTheBareEngineIfItIsLarge() throws IOException {
+  void theConditionsGiveTheHarnessShareAndPointToTheBareEngineIfItIsLarge() throws IOException {
     RunRecord run = RunFixture.write(new RunStore(root), RunFixture.Plan.small()).record();
     DoubleSummaryStatistics micros = CellSummary.of(run).stream()
         .mapToDouble(each -> each.estimate(Metric.CPU_PER_OPERATION).orElseThrow().median()).summaryStatistics();
 
-    assertThat(caption(run, micros.getMin() / 2)).contains("50 % of the CPU time per operation", "target=engine");
-    assertThat(caption(run, micros.getMin() / 10)).contains("10 % of the CPU time").doesNotContain("target=engine");
-    assertThat(caption(run, null)).as("an older run").doesNotContain("CPU time");
+    assertThat(conditions(run, micros.getMin() / 2)).contains("50 % of the CPU time per operation", "target=engine");
+    assertThat(conditions(run, micros.getMin() / 10)).contains("10 % of the CPU time").doesNotContain("target=engine");
+    assertThat(conditions(run, null)).as("an older run").doesNotContain("CPU time");
   }
 
-  private static String caption(RunRecord run, @Nullable Double floorMicros) {
+  private static String conditions(RunRecord run, @Nullable Double floorMicros) {
     RunRecord changed = new RunRecord(
         1, "r", run.provenance(), run.experiment(), run.floor().withProcessorMicros(floorMicros), run.cells(), "");
-    return RunAnswer.of(changed, List.of()).table().caption();
+    assertThat(RunAnswer.of(changed, List.of()).table().caption()).doesNotContain("harness");
+    return String.join(" ", new RunFinding(changed).conditions());
   }
 }

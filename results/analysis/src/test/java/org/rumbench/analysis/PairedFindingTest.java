@@ -59,8 +59,8 @@ final class PairedFindingTest {
   void namesTheDecidedPairs() throws IOException {
     RunRecord run = designs();
 
-    assertThat(RunAnswer.of(run, List.of()).sentence()).startsWith("Update latency p99 at ")
-        .containsPattern("Read latency p99 at [0-9,]+ op/s, best first: bitcask");
+    assertThat(RunAnswer.of(run, List.of()).sentence()).startsWith("Update latency p99 is ")
+        .containsPattern("Read latency p99 is low(er|est) for bitcask");
     assertThat(RunAnswer.of(run, List.of()).warnings()).noneMatch(each -> each.summary().equals("throughput"));
   }
 
@@ -111,8 +111,8 @@ final class PairedFindingTest {
   void aNoisyDesignIsLeftOutOfTheSentence() throws IOException {
     for (RunRecord run : List.of(noisy(0.2), noisy(null))) {
       assertThat(RunAnswer.of(run, List.of()).sentence())
-          .containsPattern("Read latency p99 [^:]+: bitcask [^:]+tiered shows no significant")
-          .doesNotContain("stall", "factor");
+          .contains("Read latency p99 is lower for bitcask than for leveled, by")
+          .doesNotContain("stall", "tiered");
     }
   }
 

@@ -103,12 +103,12 @@ class RunFindingTest {
   void theTableMarksWhatIsDecided() throws IOException {
     RunAnswer answer = readCost(1, 4, 8, 9);
     assertThat(answer.sentence())
-        .isEqualTo("Read cost, best first: leveled 1, tiered 4, bitcask 8, wisckey 9.");
+        .isEqualTo("Read cost is lowest for leveled; that of wisckey is 9.00 times as high.");
     assertThat(standings(answer)).containsExactly(BEST, BEATEN, BEATEN, BEATEN);
 
     answer = readCost(100, 101, 400, 800);
     assertThat(answer.sentence())
-        .contains("100, tiered 101, bitcask 400, wisckey 800; tiered shows no significant difference from leveled.");
+        .isEqualTo("Read cost is lower for leveled than for bitcask and wisckey, by a factor of up to 8.00.");
     assertThat(answer.table().rows()).map(row -> String.join(", ", row.entries().getFirst().placing().lines()))
         .containsExactly("best", "1.01×, no significant difference", "4.00× worse", "8.00× worse");
     assertThat(standings(answer)).containsExactly(BEST, EQUAL, BEATEN, BEATEN);
@@ -151,11 +151,10 @@ class RunFindingTest {
   @Test
   void oneRepeatStatesCountsAndRanksNoTime() throws IOException {
     RunRecord run = run(1, "leveled", "bitcask");
-    List<String> writes = run.cells().stream()
-        .map(cell -> Units.number(Metric.ENGINE_WRITE.of(cell).orElseThrow())).toList();
+    List<Double> writes = run.cells().stream().map(cell -> Metric.ENGINE_WRITE.of(cell).orElseThrow()).toList();
     assertThat(lead(run))
-        .startsWith("Write amplification, best first: bitcask %s, leveled %s."
-            .formatted(writes.getLast(), writes.getFirst()))
+        .startsWith("Write amplification is lower for bitcask than for leveled, by a factor of %s."
+            .formatted(RatioInterval.number(writes.getFirst() / writes.getLast())))
         .containsPattern("Update latency p99[^:]*: not compared");
     assertThat(warnings(run)).contains("latency, since the offered rates differ (add --set run.rate=");
   }
@@ -183,7 +182,7 @@ class RunFindingTest {
     RunRecord run =
         TurnFixture.inTurns(run(1, "leveled", "bitcask"), cell -> cell.design().equals("leveled") ? 1 : 2);
     assertThat(RunAnswer.of(run, List.of()).lines().lines()).hasSize(3)
-        .satisfies(lines -> assertThat(lines.get(1)).startsWith("Throughput, best first: bitcask"));
+        .satisfies(lines -> assertThat(lines.get(1)).startsWith("Throughput is higher for bitcask"));
     Placing slower = new Rivals(run, RunAnswer.Kind.DESIGNS)
         .placing(Metric.MAX_THROUGHPUT, CellSummary.of(run).getFirst());
     assertThat(slower.lines()).singleElement().asString().matches("2.00× worse \\(1\\.\\d+ to 2\\.\\d+\\)");
@@ -211,7 +210,7 @@ class RunFindingTest {
   @Test
   void saysWhenDesignsDoNotSeparate() throws IOException {
     RunRecord run = run(7, "one", "another");
-    assertThat(lead(run)).doesNotContain("best first");
+    assertThat(lead(run)).doesNotContain("best first", "is low", "is high");
     assertThat(standings(RunAnswer.of(run, List.of()))).doesNotContain(BEST, BEATEN);
     assertThat(warnings(run)).doesNotContain("--repeats 5");
   }
@@ -240,7 +239,7 @@ class RunFindingTest {
   void aWarningFollowsTheValueOfItsOwnDesign() throws IOException {
     RunRecord run = ChangedRuns.cells(run(1, "leveled", "bitcask"), cell -> cell.design().equals("leveled")
         ? cell.withMarks(List.of(new Mark(MarkKind.NOT_STEADY, "amplification: few overwrites"))) : cell);
-    assertThat(lead(run)).containsPattern("bitcask [0-9.]+, leveled [0-9.]+\\*");
+    assertThat(lead(run)).contains("lower for bitcask than for leveled*, by");
   }
 
   @Test

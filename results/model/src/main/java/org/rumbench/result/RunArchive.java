@@ -83,13 +83,14 @@ public final class RunArchive {
 
   /// Whether a run directory was unpacked from a summary.
   public static boolean isSummary(Path run) {
-    return Files.exists(run.resolve(SUMMARY_MARKER));
+    return Files.exists(run.resolve(SUMMARY_MARKER))
+        || (run.endsWith(RunStore.SIMULATION_DIRECTORY) && Files.exists(run.resolveSibling(SUMMARY_MARKER)));
   }
 
-  /// Writes an archive for the public, without subdirectories and hidden files, which a run itself does not have.
+  /// Writes an archive for the public, without hidden files and the subdirectories that are no part of the run.
   public static void packTopLevel(Path run, Path archive) throws IOException {
     SortedMap<String, Path> files = filesOf(run);
-    files.keySet().removeIf(name -> name.startsWith(".") || name.contains("/"));
+    files.keySet().removeIf(name -> !name.matches("(" + RunStore.SIMULATION_DIRECTORY + "/)?[^./][^/]*"));
     write(files, archive, false, false);
   }
 

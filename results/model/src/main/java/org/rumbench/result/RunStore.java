@@ -37,6 +37,11 @@ public final class RunStore {
   /// Name of the report in a run directory.
   public static final String REPORT_FILE = "report.html";
 
+  /// Name of the directory with the simulated run that belongs to a quickstart.
+  public static final String SIMULATION_DIRECTORY = "simulated-tails";
+  /// Name of the file that says that such a run belongs to this one, even if it has not started.
+  public static final String SIMULATION_MARKER = "simulated-tails.txt";
+
   /// Ends the name of the file with what an external engine or store says of its settings; the id of the cell begins it.
   public static final String SETTINGS_SUFFIX = ".settings.txt";
 

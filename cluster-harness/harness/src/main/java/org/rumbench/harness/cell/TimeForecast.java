@@ -75,11 +75,21 @@ public final class TimeForecast {
 
   /// The time of a whole run on two cores, such as `3 min`.
   public static String of(ExperimentPlan plan) {
-    return of(plan, Batch.of(plan, CORES));
+    return text(seconds(plan));
+  }
+
+  /// The same as a number.
+  public static double seconds(ExperimentPlan plan) {
+    return seconds(plan, Batch.of(plan, CORES));
   }
 
   /// The same with these batches.
   public static String of(ExperimentPlan plan, List<Batch> batches) {
+    return text(seconds(plan, batches));
+  }
+
+  /// The same as a number.
+  public static double seconds(ExperimentPlan plan, List<Batch> batches) {
     Map<String, Double> speedups = speedups(batches);
     Map<String, Double> simulatedSpeedups = speedups(batches, true);
     double seconds = 0;
@@ -91,7 +101,7 @@ public final class TimeForecast {
     seconds += TURN_OVERHEAD * Turns.groups(plan.cells()).stream().filter(Turns.Group::isInTurns)
         .flatMap(group -> group.cells().stream()).mapToDouble(cell -> seconds(cell) - setupSeconds(cell)).sum();
     seconds += FloorCell.ofLaterPoints(plan).stream().mapToDouble(TimeForecast::floorSeconds).sum();
-    return text(seconds + FloorCell.of(plan).map(TimeForecast::floorSeconds).orElse(0.0));
+    return seconds + FloorCell.of(plan).map(TimeForecast::floorSeconds).orElse(0.0);
   }
 
   /// By the id of each cell that runs side by side on the real clock, the [Batch#speedup].

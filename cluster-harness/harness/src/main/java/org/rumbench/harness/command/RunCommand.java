@@ -43,12 +43,17 @@ final class RunCommand extends MeasuringCommand {
       description = "Exit with code 1 unless every goal and check of the experiment is met, without a warning.")
   private boolean requiresGoals;
 
+  @Option(names = "--no-simulation",
+      description = "End the quickstart after its measurement, without simulating the tails.")
+  private boolean skipsSimulation;
+
   @Override
   String invocation() {
     String named = experiment == null ? "run" : "run " + typed(experiment);
     return (resumed == null ? named : "run --resume " + typed(resumed))
         + setup.typed()
-        + (measuresVariants ? " --what-if" : "");
+        + (measuresVariants ? " --what-if" : "")
+        + (skipsSimulation ? " --no-simulation" : "");
   }
 
   @Override
@@ -63,6 +68,7 @@ final class RunCommand extends MeasuringCommand {
   @Override
   void printPlan(ExperimentRun run, Map<String, String> given) throws IOException {
     run.setRequiresGoals(requiresGoals);
+    run.setSimulatesTails(!skipsSimulation);
     if (resumed == null) {
       run.printPlan(experiment(given), given);
     } else {
@@ -74,6 +80,7 @@ final class RunCommand extends MeasuringCommand {
   int measure(ExperimentRun run, Map<String, String> given, @Nullable Path out)
       throws IOException, InterruptedException {
     run.setRequiresGoals(requiresGoals);
+    run.setSimulatesTails(!skipsSimulation);
     if (resumed == null) {
       return run.run(experiment(given), given, out);
     }

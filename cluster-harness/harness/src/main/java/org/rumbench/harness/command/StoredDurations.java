@@ -12,6 +12,7 @@ import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.run.QuickstartTails;
 
 /// The forecast durations of the experiments in a directory. Planning them all takes seconds, so those of the built-in
 /// ones are stored beside them. An entry holds while its experiment's file has the stored checksum.
@@ -41,7 +42,12 @@ final class StoredDurations {
   }
 
   static String planned(ExperimentFile experiment) {
-    return TimeForecast.of(ExperimentPlan.of(experiment, Map.of(), Engines.all()));
+    ExperimentPlan plan = ExperimentPlan.of(experiment, Map.of(), Engines.all());
+    Optional<QuickstartTails> tails = experiment.path().endsWith(QuickstartTails.QUICKSTART + ".yaml")
+        ? QuickstartTails.of(experiment.path().resolveSibling(""), plan)
+        : Optional.empty();
+    return TimeForecast.text(
+        TimeForecast.seconds(plan) + tails.map(each -> TimeForecast.seconds(each.plan())).orElse(0.0));
   }
 
   /// What precedes the duration in an experiment's line; empty if its file cannot be read.

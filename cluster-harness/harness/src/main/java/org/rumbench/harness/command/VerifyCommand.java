@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.rumbench.analysis.TailSimulation;
 import org.rumbench.analysis.Unfinished;
 import org.rumbench.harness.UserException;
 import org.rumbench.result.RunArchive;
@@ -29,11 +30,23 @@ final class VerifyCommand implements Callable<Integer> {
     return verify(ResultsCommand.directory(run.toString()), run.toString());
   }
 
-  /// Prints the verdict on a run directory under `name`, and returns the exit code.
+  /// Prints the verdicts on a run directory under `name` and on the simulated run in it, and returns the exit code.
   static int verify(Path run, String name) throws IOException {
     if (!Files.isRegularFile(run.resolve(RunStore.RECORD_FILE))) {
       throw new UserException(run + " is not a run directory: it has no " + RunStore.RECORD_FILE);
     }
+    int status = verifyAlone(run, name);
+    Path simulated = run.resolve(RunStore.SIMULATION_DIRECTORY);
+    if (Files.exists(simulated)) {
+      return Math.max(status, verifyAlone(simulated, name + ", its simulation"));
+    }
+    if (Files.exists(run.resolve(RunStore.SIMULATION_MARKER))) {
+      System.out.println(TailSimulation.NO_RESULT);
+    }
+    return status;
+  }
+
+  private static int verifyAlone(Path run, String name) {
     List<Violation> violations = RunChecks.verify(run, sound -> {
       Unfinished.of(sound.record()).ifPresent(unfinished -> System.out.println(unfinished.sentence()));
       return Studies.verify(sound.record());

@@ -238,7 +238,7 @@ public final class Settings {
   }
 
   /// The key as runs record it: properties of a workload have names in lower case.
-  static String keyOf(String key) {
+  public static String keyOf(String key) {
     return key.startsWith(YCSB_PREFIX) ? key.toLowerCase(Locale.ROOT) : key;
   }
 

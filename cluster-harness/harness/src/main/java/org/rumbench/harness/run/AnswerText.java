@@ -37,6 +37,18 @@ final class AnswerText {
   /// One line for each design, without intervals.
   static String brief(AnswerTable table) {
     String text = byPoint(table, true);
+    return withCaption(text, String.join(" ", briefCaption(table, text)));
+  }
+
+  /// The same for a second table, without the legend that the first has.
+  static String briefAfter(AnswerTable first, AnswerTable table) {
+    String text = byPoint(table, true);
+    List<String> caption = new ArrayList<>(briefCaption(table, text));
+    caption.removeAll(briefCaption(first, byPoint(first, true)));
+    return withCaption(text, String.join(" ", caption));
+  }
+
+  private static List<String> briefCaption(AnswerTable table, String text) {
     List<Entry> entries = table.rows().stream().flatMap(row -> row.entries().stream()).toList();
     List<String> sentences = new ArrayList<>();
     if (entries.stream().anyMatch(entry -> entry.placing().words().matches(Placing.WORSE + "|" + Placing.BETTER))) {
@@ -46,7 +58,7 @@ final class AnswerText {
     sentences.add(entries.stream().anyMatch(entry -> entry.estimate().count() > 1) ? "Values are medians." : "");
     sentences.add(table.remarks());
     sentences.add(table.rows().stream().anyMatch(row -> row.name().contains(BINDING)) ? Headlines.BINDING : "");
-    return withCaption(text, sentences.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(" ")));
+    return sentences.stream().filter(each -> !each.isEmpty()).toList();
   }
 
   private static String withCaption(String text, String caption) {

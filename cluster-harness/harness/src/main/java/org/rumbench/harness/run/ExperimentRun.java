@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.GoalGate;
 import org.rumbench.analysis.NextStep;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.analysis.TailSimulation;
 import org.rumbench.analysis.Unfinished;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellLauncher;
@@ -70,9 +71,13 @@ public final class ExperimentRun {
   private final CellLauncher launcher;
   private boolean requiresGoals;
   private boolean isBrief;
+  private boolean simulatesTails = true;
+  /// Whether it is the simulation of another run, which prints the plan and the answer of both.
+  private boolean isPart;
   private @Nullable StoredRun result;
   private volatile boolean isInterrupted;
   private volatile @Nullable RunFlow flow;
+  private volatile @Nullable ExperimentRun simulation;
 
   /// `commandLine` is what the user typed.
   public ExperimentRun(Home home, String commandLine, PrintStream terminal) {
@@ -90,6 +95,11 @@ public final class ExperimentRun {
   public void setBrief(boolean isOn) {
     isBrief = isOn;
     progress.setBrief(isOn);
+  }
+
+  /// Whether the simulation of the tails follows the built-in quickstart, as it does by default.
+  public void setSimulatesTails(boolean isOn) {
+    simulatesTails = isOn;
   }
 
   /// What an experiment would do, printed; runs nothing.
@@ -111,7 +121,7 @@ public final class ExperimentRun {
       RunDirectories.checkSpace(plan, keptBytes);
       MachineLimits.ofThisMachine().check(plan);
     } catch (UserException refusal) {
-      List<String> lines = linesBeforeRun(plan);
+      List<String> lines = outlined(PlanText.lines(plan));
       lines.forEach(terminal::println);
       if (lines.stream().noneMatch(line -> line.startsWith("disk: "))) {
         RunDirectories.diskLine(plan).ifPresent(terminal::println);
@@ -131,7 +141,7 @@ public final class ExperimentRun {
   }
 
   private void printLines(RunStart start) {
-    PlanText.lines(start.plan()).forEach(terminal::println);
+    lines(start).forEach(terminal::println);
     if (!isBrief) {
       PlanText.derived(start.plan()).forEach(terminal::println);
     }
@@ -149,6 +159,11 @@ public final class ExperimentRun {
       throws IOException, InterruptedException {
     RunStart start = RunStart.resume(home, run, experiment, given);
     Checkpoint checkpoint = Objects.requireNonNull(start.checkpoint());
+    if (checkpoint.isComplete(start.plan()) && tailsToDo(start).isPresent()) {
+      simulateTails(start, checkpoint.run());
+      tell(start, checkpoint.run(), List.of(), null);
+      return isInterrupted ? INTERRUPTED : statusOf(checkpoint.run().record());
+    }
     if (checkpoint.isComplete(start.plan())) {
       terminal.println(checkpoint.target() + " is complete; add repeats with --repeats "
           + (start.plan().base().intOf("run.repeats") + 1));
@@ -205,7 +220,10 @@ public final class ExperimentRun {
       RecordAssembly assembly = new RecordAssembly(start.planned(), target.getFileName().toString(),
           Machine.look(home, directories.data()), start.startTime(), start.commandLine(), start.notices(), hosts);
       List<String> setup = start.compareSetup(assembly.provenance(Map.of(), List.of()));
-      Stream.of(linesBeforeRun(plan), start.notices(), hosts, setup).flatMap(List::stream).forEach(terminal::println);
+      if (!isPart) {
+        Stream.of(outlined(lines(start)), start.notices(), hosts, setup).flatMap(List::stream)
+            .forEach(terminal::println);
+      }
       Checkpoint checkpoint = saved == null ? null : saved.withUsable(stores, DisturbedRepeats.isOn(plan));
       if (checkpoint == null) {
         new PreparedDirectory(target).delete(); // An earlier run may have had the same name.
@@ -214,10 +232,13 @@ public final class ExperimentRun {
         terminal.println("notice: a prepared store is gone or has changed, so these cells run again: "
             + String.join(", ", checkpoint.discarded()));
       }
-      terminal.println();
+      terminal.println(isPart ? "\n[simulation] the read tails on busy cloud disks, in modelled time" : "");
       progress.onPlan(plan.cells());
       PendingRun pending = directories.pending();
       pending.write(RunInputs.FILE, start.inputs());
+      if (saved != null ? start.hasTails() : tailsToDo(start).isPresent()) {
+        QuickstartTails.mark(pending);
+      }
       Floor floor = checkpoint == null ? probe(directories, hosts.isEmpty()) : checkpoint.run().record().floor();
       RunFlow.Saving saving = measured -> save(directories, assembly.record(measured, floor), measured);
       RunFlow running = new RunFlow(plan, start.rates(), launcher, directories, stores, terminal, progress, saving);
@@ -244,9 +265,52 @@ public final class ExperimentRun {
     }
   }
 
-  private List<String> linesBeforeRun(ExperimentPlan plan) {
-    List<String> lines = PlanText.lines(plan);
+  private List<String> lines(RunStart start) {
+    ExperimentPlan plan = start.plan();
+    return tailsToDo(start).map(tails -> PlanText.lines(plan, tails)).orElseGet(() -> PlanText.lines(plan));
+  }
+
+  private List<String> outlined(List<String> lines) {
     return isBrief ? PlanText.outline(lines) : lines;
+  }
+
+  /// The simulation that is to follow the measured cells, unless an earlier attempt has finished it.
+  private Optional<QuickstartTails> tailsToDo(RunStart start) {
+    boolean isFinished = Optional.ofNullable(start.checkpoint()).flatMap(saved -> TailSimulation.of(saved.run()))
+        .filter(earlier -> earlier.state() == TailSimulation.State.FINISHED).isPresent();
+    return simulatesTails && start.hasTails() && !isFinished
+        ? QuickstartTails.of(home.experiments(), start.plan())
+        : Optional.empty();
+  }
+
+  /// No failure of the simulation costs the measured run, which is published already.
+  private void simulateTails(RunStart start, StoredRun measured) throws IOException, InterruptedException {
+    QuickstartTails tails = tailsToDo(start).orElse(null);
+    if (tails != null && !isInterrupted && Unfinished.of(measured.record()).isEmpty()) {
+      ExperimentRun part = new ExperimentRun(home, tails.commandLine(measured), terminal, launcher);
+      part.isPart = true;
+      part.setBrief(isBrief);
+      simulation = part;
+      if (isInterrupted) {
+        part.interrupt();
+      }
+      try {
+        tails.runWith(part, measured);
+      } catch (IOException | RuntimeException e) {
+        terminal.println("FAILED to simulate the tails: " + Objects.requireNonNullElse(e.getMessage(), e.toString()));
+      } finally {
+        simulation = null;
+      }
+    }
+    writeLatePage(measured);
+  }
+
+  private void writeLatePage(StoredRun measured) throws IOException {
+    if (QuickstartTails.follows(measured)) {
+      progress.onWork("writing the report");
+      Reports.writePage(measured, terminal);
+      progress.onWork("");
+    }
   }
 
   private Path defaultTarget(RunStart start) {
@@ -277,12 +341,16 @@ public final class ExperimentRun {
         throw e;
       }
       String reason = ofIo.orElse(Objects.requireNonNullElse(e.getMessage(), e.toString()));
-      tell(start, published(pending, checkpoint), running, "FAILED before the end: " + reason);
+      StoredRun stored = published(pending, checkpoint);
+      writeLatePage(stored);
+      tell(start, stored, running.failures(), "FAILED before the end: " + reason);
       return FAILED;
     }
     StoredRun stored = published(pending, checkpoint);
-    tell(start, stored, running, running.isInterrupted() ? INTERRUPTION : null);
-    if (running.isInterrupted()) {
+    boolean isCutShort = running.isInterrupted();
+    simulateTails(start, stored);
+    tell(start, stored, running.failures(), isCutShort ? INTERRUPTION : null);
+    if (isInterrupted) {
       return INTERRUPTED;
     }
     return running.failures().isEmpty() && (!requiresGoals || meetsGoals(stored)) ? statusOf(stored.record()) : FAILED;
@@ -321,11 +389,16 @@ public final class ExperimentRun {
   }
 
   /// `earlyEnd` says why the run ended before its plan did, if so.
-  private void tell(RunStart start, StoredRun stored, RunFlow running, @Nullable String earlyEnd) throws IOException {
+  private void tell(RunStart start, StoredRun stored, List<String> failures, @Nullable String earlyEnd)
+      throws IOException {
+    if (isPart) {
+      Stream.ofNullable(earlyEnd).forEach(terminal::println);
+      return;
+    }
     boolean hasAllCells = Unfinished.of(stored.record()).isEmpty();
     terminal.println();
     terminal.print(isBrief ? RunText.firstScreen(stored) : RunText.render(stored));
-    running.failures().forEach(line -> terminal.println("FAILED " + line));
+    failures.forEach(line -> terminal.println("FAILED " + line));
     if (earlyEnd != null) {
       terminal.println(earlyEnd);
       // The floor may still be missing.
@@ -375,6 +448,10 @@ public final class ExperimentRun {
 
   /// What it is doing now, in one line; empty when there is nothing to wait for. Any thread.
   public String present() {
+    ExperimentRun part = simulation;
+    if (part != null) {
+      return part.present();
+    }
     String line = progress.line();
     return isInterrupted && !line.isEmpty() ? "stopping; what was measured is kept" : line;
   }
@@ -385,6 +462,10 @@ public final class ExperimentRun {
     RunFlow running = flow;
     if (running != null) {
       running.interrupt();
+    }
+    ExperimentRun part = simulation;
+    if (part != null) {
+      part.interrupt();
     }
   }
 }

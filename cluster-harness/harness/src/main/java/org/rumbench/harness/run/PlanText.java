@@ -72,7 +72,7 @@ import org.rumbench.workload.WorkloadSpec;
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
       "(experiment|designs|sweep|workload|deletes|records|target|memory|concurrency|prepared stores|cells|time|disk)"
-          + ": |JIT compiler|notice|warning|assumptions|no turns: ");
+          + ": |simulation: |JIT compiler|notice|warning|assumptions|no turns: ");
 
   /// Less disk space is worth a line only for prepared stores.
   private static final double LARGE_BYTES = 1e9;
@@ -91,6 +91,18 @@ public final class PlanText {
 
   /// The same with the batches of another machine.
   public static List<String> lines(ExperimentPlan whole, List<Batch> batches) {
+    return lines(whole, batches, List.of(), 0);
+  }
+
+  /// The lines of a quickstart together with its simulation.
+  static List<String> lines(ExperimentPlan whole, QuickstartTails tails) {
+    double tailsSeconds = TimeForecast.seconds(tails.plan(), Batches.onThisMachine(tails.plan()));
+    return lines(whole, Batches.onThisMachine(whole), tails.lines(), tailsSeconds);
+  }
+
+  /// `later` describes what follows the cells, and takes `laterSeconds`.
+  private static List<String> lines(
+      ExperimentPlan whole, List<Batch> batches, List<String> later, double laterSeconds) {
     ExperimentPlan plan = whole.defaults().withoutAgeing();
     List<String> lines = new ArrayList<>();
     lines.add("experiment: " + plan.experiment().name()
@@ -174,7 +186,9 @@ public final class PlanText {
     UntimedCells untimed = new UntimedCells(whole);
     whole.cells().stream().flatMap(cell -> untimed.obstacle(cell).stream()).distinct()
         .forEach(obstacle -> lines.add("not side by side: " + obstacle));
-    lines.add("time: about " + TimeForecast.of(whole, batches) + (DisturbedRepeats.isOn(whole)
+    lines.addAll(later);
+    String time = TimeForecast.text(TimeForecast.seconds(whole, batches) + laterSeconds);
+    lines.add("time: about " + time + (DisturbedRepeats.isOn(whole)
         ? ", and about " + TimeForecast.text(Settings.REPLACE_SECONDS.in(whole.base()).doubleValue())
             + " more at most to replace disturbed repeats (" + Settings.REPLACE_SECONDS + ")"
         : ""));

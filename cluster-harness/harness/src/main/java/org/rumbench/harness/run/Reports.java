@@ -23,9 +23,15 @@ public final class Reports {
 
   /// Writes the files into `directory`, in place of any that are there.
   public static void write(StoredRun stored, Path directory) throws IOException {
+    write(stored, directory, true);
+  }
+
+  private static void write(StoredRun stored, Path directory, boolean hasPage) throws IOException {
     StoredRun run = Studies.complete(stored);
-    Map<String, String> texts = new TreeMap<>(Map.of(RunStore.REPORT_FILE, ReportPage.render(run, Studies.views(run)),
-        RunStore.SUMMARY_FILE, SummaryCsv.of(run.record())));
+    Map<String, String> texts = new TreeMap<>(Map.of(RunStore.SUMMARY_FILE, SummaryCsv.of(run.record())));
+    if (hasPage) {
+      texts.put(RunStore.REPORT_FILE, ReportPage.render(run, Studies.views(run)));
+    }
     if (run.hasHistograms()) {
       texts.put(RunStore.PERCENTILES_FILE, DetailCsv.percentiles(run));
     }
@@ -36,6 +42,24 @@ public final class Reports {
     for (Map.Entry<String, String> file : texts.entrySet()) {
       Files.writeString(directory.resolve(file.getKey()), file.getValue());
     }
+  }
+
+  /// Writes or replaces the report of a published run atomically, once its simulation has ended.
+  static void writePage(StoredRun stored, PrintStream terminal) throws IOException {
+    Path draft = stored.directory().resolve("." + RunStore.REPORT_FILE + ".draft");
+    try {
+      StoredRun run = Studies.complete(stored);
+      Files.writeString(draft, ReportPage.render(run, Studies.views(run)));
+      Files.move(draft, stored.directory().resolve(RunStore.REPORT_FILE), StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException | RuntimeException | Error e) {
+      tellFailure(e, stored.directory(), terminal);
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  private static void tellFailure(Throwable failure, Path directory, PrintStream terminal) {
+    String reason = IoFailures.line(failure, directory.toString()).orElse(failure.toString());
+    terminal.println("FAILED to write the report: " + reason + "; ./rumbench report regenerates it from the results");
   }
 
   private static void writeEvents(StoredRun run, Path directory) throws IOException {
@@ -51,12 +75,12 @@ public final class Reports {
   }
 
   /// Writes them for a run that is about to be published; nothing that befalls them may cost the results.
+  /// The report of a run with a simulation is left to [#writePage].
   static void write(PendingRun pending, PrintStream terminal) throws IOException {
     try {
-      write(pending.saved(), pending.path());
+      write(pending.saved(), pending.path(), !QuickstartTails.follows(pending.saved()));
     } catch (IOException | RuntimeException | Error e) {
-      String reason = IoFailures.line(e, pending.target().toString()).orElse(e.toString());
-      terminal.println("FAILED to write the report: " + reason + "; ./rumbench report regenerates it from the results");
+      tellFailure(e, pending.target(), terminal);
       // Any of them may have been cut off.
       for (String name : List.of(RunStore.REPORT_FILE, RunStore.SUMMARY_FILE, RunStore.PERCENTILES_FILE)) {
         Files.deleteIfExists(pending.path().resolve(name));

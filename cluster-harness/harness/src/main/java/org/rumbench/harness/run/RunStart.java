@@ -26,15 +26,16 @@ import org.rumbench.result.StoredRun;
 /// @param notices     lines to print and record after the plan
 /// @param origin      the run that it resumes or repeats
 /// @param checkpoint  the state that it resumes
+/// @param hasTails    whether the simulation of [QuickstartTails] belongs to it
 record RunStart(
     PlannedRun planned, String startTime, String commandLine, RecordedRates rates, List<String> notices,
-    @Nullable RunOrigin origin, @Nullable Checkpoint checkpoint) {
+    @Nullable RunOrigin origin, @Nullable Checkpoint checkpoint, boolean hasTails) {
   static final String RERUN = "notice: rerun of ";
   private static final String REPEATS = "run.repeats";
 
   static RunStart of(Home home, String experiment, Map<String, String> given, String commandLine) {
     return new RunStart(PlannedRun.of(experiment, home.experiments(), given), now(), commandLine, RecordedRates.NONE,
-        List.of(), null, null);
+        List.of(), null, null, QuickstartTails.follows(experiment, given));
   }
 
   static RunStart resume(Home home, String run, @Nullable String experiment, Map<String, String> given)
@@ -57,7 +58,7 @@ record RunStart(
     String added = repeats == origin.record().experiment().repeats() ? "" : " --set " + REPEATS + "=" + repeats;
     return new RunStart(planned, first.startTime(), first.commandLine() + added,
         new RecordedRates(origin.inputs().rates()), checkpoint.notices(planned.plan(), now().replaceFirst("\\.\\d+", "")),
-        origin, checkpoint);
+        origin, checkpoint, QuickstartTails.follows(checkpoint.run()));
   }
 
   static RunStart rerun(
@@ -72,7 +73,7 @@ record RunStart(
     if (experiment != null && !origin.inputs().hasFilesOf(planned)) {
       notice += "; the experiment file, a workload or a trace differs";
     }
-    return new RunStart(planned, now(), commandLine, rates, List.of(notice), origin, null);
+    return new RunStart(planned, now(), commandLine, rates, List.of(notice), origin, null, false);
   }
 
   private static String now() {

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
@@ -18,6 +19,7 @@ import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.TailSimulation;
 import org.rumbench.analysis.Unfinished;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warning;
@@ -55,7 +57,7 @@ public final class RunText {
     parts.add(SummaryTable.render(record));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> parts.add(study(study, answer)));
     parts.add(CheckTable.render(record));
-    return paragraphs(parts);
+    return withSimulation(stored, paragraphs(parts), AnswerText::full);
   }
 
   /// The answer, the findings of the leading studies, and the goals and checks.
@@ -75,7 +77,27 @@ public final class RunText {
     parts.add(WhatIfText.firstScreen(run.record()));
     parts.add(GoalTable.render(run.record()));
     parts.add(CheckTable.render(run.record()));
-    return paragraphs(parts);
+    return withSimulation(stored, paragraphs(parts), table -> AnswerText.briefAfter(answer.table(), table));
+  }
+
+  /// Adds the simulated answer of a quickstart to the `measured` one.
+  private static String withSimulation(StoredRun run, String measured, Function<AnswerTable, String> table) {
+    TailSimulation simulation = TailSimulation.of(run).orElse(null);
+    if (simulation == null) {
+      return measured;
+    }
+    String sentences = wrapEach(simulation.sentences().stream());
+    if (!simulation.hasTable()) {
+      return paragraphs(List.of(measured, sentences));
+    }
+    // That a run is unfinished comes before any heading.
+    String heading = Unfinished.of(run.record()).isEmpty() ? underlined(TailSimulation.MEASURED) : "";
+    return paragraphs(List.of(heading + measured, underlined(simulation.heading()) + sentences,
+        table.apply(simulation.table()), wrapEach(Stream.of(Warning.line(simulation.warnings())))));
+  }
+
+  private static String underlined(String heading) {
+    return heading + "\n" + "-".repeat(heading.length()) + "\n";
   }
 
   private static List<String> answer(RunRecord run, RunAnswer answer, boolean isBrief) {
@@ -89,7 +111,8 @@ public final class RunText {
   public static Optional<String> nextStep(StoredRun stored, boolean isResumable, Function<NextStep, String> duration) {
     StoredRun run = Studies.complete(stored);
     String directory = isResumable ? stored.directory().toString() : null;
-    return NextStep.of(run.record(), WhatIf.answer(run.record(), Studies.views(run)), directory)
+    Optional<NextStep> own = NextStep.of(run.record(), WhatIf.answer(run.record(), Studies.views(run)), directory);
+    return TailSimulation.of(stored).map(simulation -> simulation.nextStep(run.record(), own, directory)).orElse(own)
         .map(step -> wrap(step.lead(duration.apply(step)), TABLE_COLUMNS) + "  " + step.command() + "\n");
   }
 

@@ -173,7 +173,7 @@ class ReportInBrowserTest {
   void theFirstScreenHoldsTheAnswer() {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
     assertThat(ask("document.querySelector('#answer').textContent")).asString()
-        .contains("Read amplification, best first: leveled");
+        .containsPattern("Read amplification is low(er|est) for leveled");
   }
 
   private static double bottomOf(String selector) {
