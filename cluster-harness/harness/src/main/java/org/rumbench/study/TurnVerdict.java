@@ -1,7 +1,7 @@
 package org.rumbench.study;
 
-/// What the parent knows about a cell's latest turn. Whether a disturbed round is dropped depends on how many there are,
-/// so only the last verdict of a phase says which turns count.
+/// What the parent knows about a cell's latest turn. Whether a disturbed round is dropped depends on how many there
+/// are, so only the last verdict of a phase says which turns count.
 ///
 /// @param round     how the round of that turn went
 /// @param worstKept the worst rounds that the percentiles include if the phase ends now

@@ -39,16 +39,14 @@ final class CpuContention {
   }
 
   /// Leaves the first screen one remark on tails that are mostly CPU wait: the sentence of [UndecidedTails], or else
-  /// the warning. A longer run would not help them. Outside load and a cold JVM are other causes, and stay.
+  /// the warning. A longer phase would not help them. Other causes stay, and so does the reason of every asterisk.
   static List<Warning> saidOnce(RunRecord run, AnswerTable table, List<Warning> warnings) {
     if (warnings.stream().noneMatch(each -> each.summary().equals(SUMMARY))) {
       return warnings;
     }
     boolean hasSentence = UndecidedTails.sentence(run, table).isPresent();
-    boolean isCold = run.cells().stream().flatMap(cell -> cell.marks().stream())
-        .anyMatch(mark -> mark.kind() == MarkKind.COLD_JVM && Phase.RUN.equals(mark.phase()));
-    Predicate<Warning> isRepeated =
-        each -> each.summary().equals(SUMMARY) ? hasSentence : each.isOfShortLatencyPhase() && !isCold;
+    List<Warning> ofShortPhases = new RunWarnings(run, table.metrics()).ofShortPhases().toList();
+    Predicate<Warning> isRepeated = each -> each.summary().equals(SUMMARY) ? hasSentence : ofShortPhases.contains(each);
     return warnings.stream().map(each -> isRepeated.test(each) ? each.forDetails() : each).toList();
   }
 

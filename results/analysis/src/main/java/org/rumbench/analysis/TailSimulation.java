@@ -47,7 +47,9 @@ public record TailSimulation(
     }
     Path directory = measured.directory().resolve(RunStore.SIMULATION_DIRECTORY);
     if (!Files.exists(directory)) {
-      return Optional.of(without(State.RESUMABLE, NO_RESULT));
+      boolean isWaiting = Unfinished.of(measured.record()).isPresent();
+      return Optional.of(
+          without(State.RESUMABLE, NO_RESULT + (isWaiting ? " It runs once the measurement is finished." : "")));
     }
     try {
       return Optional.of(of(measured.record(), RunStore.load(directory).record()));

@@ -24,8 +24,8 @@ final class UndecidedTails {
       return Optional.empty();
     }
     return Optional.of(CpuContention.sentences(run, table.metrics()).isEmpty()
-        ? "The measured tails rank no design: they vary more within the run than between the designs."
-        : "The measured tails rank no design: on this machine's " + run.provenance().cores()
-            + " cores, the p99 is mostly a wait for a CPU.");
+        ? "The measured tails cannot be ranked: they vary more within the run than between the designs."
+        : "The measured tails cannot be ranked: on this machine's " + run.provenance().cores()
+            + " cores, many slow requests wait for a CPU.");
   }
 }

@@ -16,7 +16,8 @@ import org.rumbench.result.RunRecord;
 
 /// A run that has finished fewer cells than it planned: how it says so, and what would finish it.
 public final class Unfinished {
-  private static final Pattern PLUGINS = Pattern.compile(" --plugins ('[^']*'|\\S+)");
+  private static final Pattern PLUGINS =
+      Pattern.compile(" --plugins ('[^']*'|\\S+)| --set ('plugins\\.path=[^']*'|plugins\\.path=\\S+)");
 
   private final RunRecord run;
   private final long finishedCells;
@@ -122,7 +123,7 @@ public final class Unfinished {
         + pluginOptions(run) + (data.equals("-") ? "" : " --set " + ShellWords.quoted("data.dir=" + data));
   }
 
-  /// The `--plugins` of a run's command, each after a space.
+  /// The options of a run's command that load plugins, each after a space.
   public static String pluginOptions(RunRecord run) {
     return PLUGINS.matcher(run.provenance().commandLine()).results()
         .map(MatchResult::group).collect(Collectors.joining());

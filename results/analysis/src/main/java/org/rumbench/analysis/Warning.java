@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 public record Warning(Group group, String summary, Remedy remedy, String detail, boolean isForDetails) {
   /// Summaries of what a run is too short for.
   static final String LATENCY = "latency";
-  static final String RAREST_STALLS = "perhaps the rarest stalls";
   static final String AMPLIFICATION = "amplification";
 
   /// In the order of display.
@@ -54,10 +53,6 @@ public record Warning(Group group, String summary, Remedy remedy, String detail,
   /// Whether it only says that the run is too short for its timings.
   boolean isOfTimings() {
     return group == Group.TOO_SHORT && !summary.equals(AMPLIFICATION);
-  }
-
-  boolean isOfShortLatencyPhase() {
-    return group == Group.TOO_SHORT && (summary.equals(LATENCY) || summary.equals(RAREST_STALLS));
   }
 
   Warning forDetails() {

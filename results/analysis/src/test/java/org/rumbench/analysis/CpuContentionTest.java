@@ -11,9 +11,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
-import org.rumbench.result.Phase;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -46,19 +44,20 @@ final class CpuContentionTest {
   void theFirstScreenSaysItOnceButKeepsABusyNeighbour() throws IOException {
     RunFixture.Plan plan =
         new RunFixture.Plan("r", 7, List.of("leveled", "bitcask"), "", List.of(), 1, 8, 2_000, "", "");
-    RunRecord tied = TurnFixture.inTurns(RunFixture.write(new RunStore(root), plan).record(), _ -> 1);
+    RunRecord run = TurnFixture.inTurns(RunFixture.write(new RunStore(root), plan).record(), _ -> 1);
+    // Without its events, a cell may have met too few of its largest compactions.
+    RunRecord tied = ChangedRuns.cells(run, cell -> cell.withEventSums(List.of()));
     AnswerTable table = RunAnswer.of(tied, List.of()).table();
-    Warning isShort = new Warning(Warning.Group.TOO_SHORT, Warning.LATENCY, Remedy.NONE);
+    Warning isShort = new RunWarnings(tied, table.metrics()).ofShortPhases().findFirst().orElseThrow();
     List<Warning> all = List.of(new Warning(Warning.Group.NOISY_MACHINE, "other load", Remedy.NONE),
         new Warning(Warning.Group.NOISY_MACHINE, CpuContention.SUMMARY, Remedy.NONE), isShort);
-    Mark cold = new Mark(MarkKind.COLD_JVM, "cold").inPhase(Phase.RUN);
+    Warning ofMark = new Warning(Warning.Group.TOO_SHORT, Warning.LATENCY, Remedy.NONE);
 
     assertThat(Warning.line(CpuContention.saidOnce(tied, table, all))).isEqualTo("Noisy machine: other load.");
     assertThat(Warning.lines(CpuContention.saidOnce(tied, table, all))).isEqualTo(Warning.lines(all));
-    assertThat(Warning.line(CpuContention.saidOnce(tied, AnswerTable.NONE, all)))
+    assertThat(Warning.line(CpuContention.saidOnce(tied, table.withoutVerdicts(), all)))
         .as("without the sentence").isEqualTo("Noisy machine: other load; p99 is mostly CPU wait.");
-    assertThat(CpuContention.saidOnce(ChangedRuns.cells(tied, cell -> cell.withMarks(List.of(cold))), table, all))
-        .contains(isShort);
+    assertThat(CpuContention.saidOnce(tied, table, List.of(all.get(1), ofMark))).contains(ofMark);
     assertThat(CpuContention.saidOnce(tied, table, List.of(isShort))).containsExactly(isShort);
   }
 

@@ -50,7 +50,7 @@ final class NextStepTest {
   void undecidedTailsGetOneSentenceAndLeadToTailLatency() {
     RunAnswer answer = RunAnswer.of(tied, List.of());
 
-    assertThat(answer.details()).containsOnlyOnce("tails rank no design");
+    assertThat(answer.details()).containsOnlyOnce("tails cannot be ranked");
     assertThat(Warning.line(answer.warnings())).doesNotContain("throughput");
     assertThat(command(tied)).hasValue("./rumbench run tail-latency --workload b --engines leveled,bitcask");
     assertThat(command(with(new Mark(MarkKind.COLD_JVM, "cold").inPhase(Phase.MAX)))).isEqualTo(command(tied));

@@ -68,6 +68,14 @@ final class UnfinishedTest {
   }
 
   @Test
+  void pluginsMayBeGivenAsASetting() {
+    String command = "./rumbench run quickstart --set plugins.path=x.jar --set workload.seed=2";
+
+    assertThat(Unfinished.pluginOptions(ChangedRuns.settings(older, Map.of(), command)))
+        .isEqualTo(" --set plugins.path=x.jar");
+  }
+
+  @Test
   void aResumeIsTheStepExactlyIfTheHostCausedEveryFailure() {
     Mark fullDisk = new Mark(MarkKind.FAILED, MarkCause.HOST_RESOURCES, "no space");
     RunRecord overloaded = planned(2, fullDisk, new Mark(MarkKind.OVERLOADED, "too fast").inPhase(Phase.RUN));

@@ -101,6 +101,8 @@ public final class RunArchive {
           && Stream.of(RunStore.REPORT_FILE, RunStore.PERCENTILES_FILE, RunStore.EVENTS_FILE).noneMatch(file::endsWith))
           .forEach(file -> files.put(run.relativize(file).toString(), file));
     }
+    // A killed simulation leaves its unpublished directory.
+    files.keySet().removeIf(name -> name.startsWith("." + RunStore.SIMULATION_DIRECTORY + "-"));
     return files;
   }
 

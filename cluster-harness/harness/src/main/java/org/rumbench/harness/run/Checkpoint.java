@@ -64,11 +64,6 @@ record Checkpoint(
         + "show the stored and the killed ones");
   }
 
-  /// Whether an attempt has left a run at this real path, published or killed.
-  static boolean exists(Path target) throws IOException {
-    return find(new RunStore(target.resolveSibling("")), target) != null;
-  }
-
   private static @Nullable Checkpoint find(RunStore store, Path target) throws IOException {
     String name = target.getFileName().toString();
     if (name.startsWith(".")) {

@@ -160,8 +160,7 @@ public final class ExperimentRun {
     RunStart start = RunStart.resume(home, run, experiment, given);
     Checkpoint checkpoint = Objects.requireNonNull(start.checkpoint());
     if (checkpoint.isComplete(start.plan()) && tailsToDo(start).isPresent()) {
-      simulateTails(start, checkpoint.run());
-      tell(start, checkpoint.run(), List.of(), null);
+      tell(start, checkpoint.run(), simulateTails(start, checkpoint.run()).stream().toList(), null);
       return isInterrupted ? INTERRUPTED : statusOf(checkpoint.run().record());
     }
     if (checkpoint.isComplete(start.plan())) {
@@ -267,24 +266,31 @@ public final class ExperimentRun {
 
   private List<String> lines(RunStart start) {
     ExperimentPlan plan = start.plan();
-    return tailsToDo(start).map(tails -> PlanText.lines(plan, tails)).orElseGet(() -> PlanText.lines(plan));
+    if (!wantsTails(start)) {
+      return PlanText.lines(plan);
+    }
+    return tailsToDo(start).map(tails -> PlanText.lines(plan, tails)).orElseGet(() ->
+        Stream.concat(PlanText.lines(plan).stream(), Stream.of(QuickstartTails.noneNotice(plan))).toList());
   }
 
   private List<String> outlined(List<String> lines) {
     return isBrief ? PlanText.outline(lines) : lines;
   }
 
-  /// The simulation that is to follow the measured cells, unless an earlier attempt has finished it.
   private Optional<QuickstartTails> tailsToDo(RunStart start) {
-    boolean isFinished = Optional.ofNullable(start.checkpoint()).flatMap(saved -> TailSimulation.of(saved.run()))
-        .filter(earlier -> earlier.state() == TailSimulation.State.FINISHED).isPresent();
-    return simulatesTails && start.hasTails() && !isFinished
-        ? QuickstartTails.of(home.experiments(), start.plan())
-        : Optional.empty();
+    return wantsTails(start) ? QuickstartTails.of(home.experiments(), start.plan()) : Optional.empty();
   }
 
-  /// No failure of the simulation costs the measured run, which is published already.
-  private void simulateTails(RunStart start, StoredRun measured) throws IOException, InterruptedException {
+  /// Whether a simulation is to follow the measured cells, and no earlier attempt has finished it.
+  private boolean wantsTails(RunStart start) {
+    boolean isFinished = Optional.ofNullable(start.checkpoint()).flatMap(saved -> TailSimulation.of(saved.run()))
+        .filter(earlier -> earlier.state() == TailSimulation.State.FINISHED).isPresent();
+    return simulatesTails && start.hasTails() && !isFinished;
+  }
+
+  /// Returns why the simulation left no result, if it failed so. The measured run is published already.
+  private Optional<String> simulateTails(RunStart start, StoredRun measured) throws IOException, InterruptedException {
+    Optional<String> failure = Optional.empty();
     QuickstartTails tails = tailsToDo(start).orElse(null);
     if (tails != null && !isInterrupted && Unfinished.of(measured.record()).isEmpty()) {
       ExperimentRun part = new ExperimentRun(home, tails.commandLine(measured), terminal, launcher);
@@ -296,13 +302,14 @@ public final class ExperimentRun {
       }
       try {
         tails.runWith(part, measured);
-      } catch (IOException | RuntimeException e) {
-        terminal.println("FAILED to simulate the tails: " + Objects.requireNonNullElse(e.getMessage(), e.toString()));
+      } catch (IOException | RuntimeException | Error e) {
+        failure = Optional.of("to simulate the tails: " + Objects.requireNonNullElse(e.getMessage(), e.toString()));
       } finally {
         simulation = null;
       }
     }
     writeLatePage(measured);
+    return failure;
   }
 
   private void writeLatePage(StoredRun measured) throws IOException {
@@ -348,8 +355,8 @@ public final class ExperimentRun {
     }
     StoredRun stored = published(pending, checkpoint);
     boolean isCutShort = running.isInterrupted();
-    simulateTails(start, stored);
-    tell(start, stored, running.failures(), isCutShort ? INTERRUPTION : null);
+    List<String> failures = Stream.concat(running.failures().stream(), simulateTails(start, stored).stream()).toList();
+    tell(start, stored, failures, isCutShort ? INTERRUPTION : null);
     if (isInterrupted) {
       return INTERRUPTED;
     }
@@ -364,7 +371,7 @@ public final class ExperimentRun {
 
   private StoredRun published(PendingRun pending, @Nullable Checkpoint checkpoint) throws IOException {
     progress.onWork("writing the report");
-    Reports.write(pending, terminal);
+    Reports.write(pending, terminal, !QuickstartTails.follows(pending.saved()));
     StoredRun stored = checkpoint == null ? pending.publishSaved() : checkpoint.publish(pending);
     result = stored;
     progress.onWork("");

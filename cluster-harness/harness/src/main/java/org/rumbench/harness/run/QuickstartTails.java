@@ -11,11 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.rumbench.analysis.ShellWords;
 import org.rumbench.analysis.Unfinished;
+import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.result.AbandonedRun;
+import org.rumbench.result.Directories;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -58,6 +61,11 @@ public record QuickstartTails(ExperimentPlan plan, Map<String, String> given, Li
         new QuickstartTails(PlannedRun.of(EXPERIMENT, experiments, given).plan(), new TreeMap<>(given), leftOut));
   }
 
+  /// What the plan of a quickstart says if it has no design that can be simulated.
+  static String noneNotice(ExperimentPlan measured) {
+    return "notice: no tails are simulated, because that is impossible for " + String.join(", ", measured.designs());
+  }
+
   /// What the plan of the measured run says of it.
   List<String> lines() {
     List<String> lines = new ArrayList<>();
@@ -79,13 +87,20 @@ public record QuickstartTails(ExperimentPlan plan, Map<String, String> given, Li
         + " --set " + SEED + "=" + given.get(SEED) + Unfinished.pluginOptions(measured.record());
   }
 
-  /// Starts it with `run`, or resumes an earlier attempt.
+  /// Runs it with `run`, in place of an unfinished attempt. It is too short to be worth a resume, which another build
+  /// would refuse.
   void runWith(ExperimentRun run, StoredRun measured) throws IOException, InterruptedException {
-    Path directory = measured.directory().toRealPath().resolve(RunStore.SIMULATION_DIRECTORY);
-    if (Checkpoint.exists(directory)) {
-      var _ = run.resume(directory.toString(), null, Map.of());
-    } else {
-      var _ = run.run(EXPERIMENT, given, directory);
+    Path parent = measured.directory().toRealPath();
+    RunStore store = new RunStore(parent);
+    UserException.require(!store.isRunning(RunStore.SIMULATION_DIRECTORY), "another process is running it");
+    for (AbandonedRun killed : store.abandoned()) {
+      for (Path data : killed.data()) {
+        Directories.delete(data);
+      }
+      killed.discard();
     }
+    Path directory = parent.resolve(RunStore.SIMULATION_DIRECTORY);
+    Directories.delete(directory);
+    var _ = run.run(EXPERIMENT, given, directory);
   }
 }

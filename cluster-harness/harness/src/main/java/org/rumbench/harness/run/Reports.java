@@ -75,10 +75,14 @@ public final class Reports {
   }
 
   /// Writes them for a run that is about to be published; nothing that befalls them may cost the results.
-  /// The report of a run with a simulation is left to [#writePage].
   static void write(PendingRun pending, PrintStream terminal) throws IOException {
+    write(pending, terminal, true);
+  }
+
+  /// Without `hasPage`, the report is left to [#writePage].
+  static void write(PendingRun pending, PrintStream terminal, boolean hasPage) throws IOException {
     try {
-      write(pending.saved(), pending.path(), !QuickstartTails.follows(pending.saved()));
+      write(pending.saved(), pending.path(), hasPage);
     } catch (IOException | RuntimeException | Error e) {
       tellFailure(e, pending.target(), terminal);
       // Any of them may have been cut off.

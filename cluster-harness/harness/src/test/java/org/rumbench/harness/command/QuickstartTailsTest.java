@@ -164,6 +164,22 @@ class QuickstartTailsTest {
   }
 
   @Test
+  void aSimulationThatCannotStartSaysWhyAfterTheMeasuredAnswer() throws IOException {
+    Path tails = new Home(home).experiments().resolve("quickstart-tails.yaml");
+    Files.writeString(tails, TAILS.replace("settings:\n", "settings:\n  jvm.heapMiB: 2000000000\n"));
+
+    assertThat(output(0, "run quickstart --engines bitcask --out " + run())).containsSubsequence(
+        "amplification", TailSimulation.NO_RESULT, "FAILED to simulate the tails: bitcask_r1 needs", "\nreport ");
+
+    Path killed = Files.createDirectory(run().resolve(".simulated-tails-1"));
+    Files.createFile(killed.resolve("draft"));
+    output(0, "results pack " + run() + " " + home.resolve("run.zip"));
+    assertThat(RunArchive.unpack(home.resolve("run.zip"), home).resolve(killed.getFileName())).doesNotExist();
+    Files.writeString(tails, TAILS);
+    assertHasBothAnswers(output(0, "run --resume " + run()));
+  }
+
+  @Test
   void aPluginIsSimulatedAndItsFailureThereLeavesTheMeasuredResult() throws IOException {
     String command = "run quickstart --engines leveled,faulty --plugins " + FaultyFactory.writeJar(home) + " --out ";
     Path experiments = new Home(home).experiments();

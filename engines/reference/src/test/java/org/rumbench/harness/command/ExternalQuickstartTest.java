@@ -53,6 +53,7 @@ class ExternalQuickstartTest {
   void withoutAnotherDesignThereIsNoSimulation() {
     run(Path.of("../..")).printPlan("quickstart", Map.of("engines", "rocksdb-leveled"));
 
-    assertThat(told.toString(UTF_8)).contains("time: about").doesNotContain("simulation");
+    assertThat(told.toString(UTF_8)).doesNotContain("simulation: ")
+        .contains("notice: no tails are simulated, because that is impossible for rocksdb-leveled");
   }
 }
