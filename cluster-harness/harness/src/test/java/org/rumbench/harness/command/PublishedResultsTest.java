@@ -246,7 +246,7 @@ class PublishedResultsTest {
   @Test
   void noRunHasAPathOfItsMachine() throws IOException {
     for (StoredRun run : RUNS.values()) {
-      try (Stream<Path> files = Files.list(run.directory())) {
+      try (Stream<Path> files = Files.walk(run.directory()).filter(Files::isRegularFile)) {
         // Histograms are Base64, which has slashes.
         for (Path file : files.filter(each -> !each.toString().matches(".*\\.(hlog|html)")).toList()) {
           assertThat(ABSOLUTE_PATH.matcher(Files.readString(file, ISO_8859_1)).results().map(MatchResult::group))
