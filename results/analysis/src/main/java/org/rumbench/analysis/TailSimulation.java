@@ -1,8 +1,6 @@
 package org.rumbench.analysis;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +10,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunRecord;
-import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 
 /// The second answer of a quickstart: the read tails of its designs, from the simulated run in its directory.
@@ -42,17 +39,13 @@ public record TailSimulation(
 
   /// Empty unless a simulation belongs to the run.
   public static Optional<TailSimulation> of(StoredRun measured) {
-    if (!Files.exists(measured.directory().resolve(RunStore.SIMULATION_MARKER))) {
+    if (!measured.expectsSimulation()) {
       return Optional.empty();
     }
-    Path directory = measured.directory().resolve(RunStore.SIMULATION_DIRECTORY);
-    if (!Files.exists(directory)) {
-      boolean isWaiting = Unfinished.of(measured.record()).isPresent();
-      return Optional.of(
-          without(State.RESUMABLE, NO_RESULT + (isWaiting ? " It runs once the measurement is finished." : "")));
-    }
+    String waiting = Unfinished.of(measured.record()).isPresent() ? " It runs once the measurement is finished." : "";
     try {
-      return Optional.of(of(measured.record(), RunStore.load(directory).record()));
+      return Optional.of(measured.simulation().map(simulated -> of(measured.record(), simulated.record()))
+          .orElseGet(() -> without(State.RESUMABLE, NO_RESULT + waiting)));
     } catch (IOException e) {
       return Optional.of(without(State.FAILED, "The simulation of the tails cannot be read: " + e.getMessage()));
     }

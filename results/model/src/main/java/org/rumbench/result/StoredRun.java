@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -39,6 +40,17 @@ public record StoredRun(Path directory, RunRecord record, List<TimelineRow> time
   public String settings(Cell cell) throws IOException {
     Path file = file(directory, cell.id() + RunStore.SETTINGS_SUFFIX);
     return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+  }
+
+  /// Whether a simulated run belongs to it, which may not have started.
+  public boolean expectsSimulation() {
+    return Files.exists(directory.resolve(RunStore.SIMULATION_MARKER));
+  }
+
+  /// Loads the simulated run in its directory; empty if none was published there.
+  public Optional<StoredRun> simulation() throws IOException {
+    Path simulated = directory.resolve(RunStore.SIMULATION_DIRECTORY);
+    return Files.exists(simulated) ? Optional.of(RunStore.load(simulated)) : Optional.empty();
   }
 
   /// Resolves a file name from a record, which must stay inside the run directory.

@@ -313,7 +313,7 @@ public final class ExperimentRun {
   }
 
   private void writeLatePage(StoredRun measured) throws IOException {
-    if (QuickstartTails.follows(measured)) {
+    if (measured.expectsSimulation()) {
       progress.onWork("writing the report");
       Reports.writePage(measured, terminal);
       progress.onWork("");
@@ -371,7 +371,7 @@ public final class ExperimentRun {
 
   private StoredRun published(PendingRun pending, @Nullable Checkpoint checkpoint) throws IOException {
     progress.onWork("writing the report");
-    Reports.write(pending, terminal, !QuickstartTails.follows(pending.saved()));
+    Reports.write(pending, terminal, !pending.saved().expectsSimulation());
     StoredRun stored = checkpoint == null ? pending.publishSaved() : checkpoint.publish(pending);
     result = stored;
     progress.onWork("");

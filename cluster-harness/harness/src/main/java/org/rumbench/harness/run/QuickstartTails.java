@@ -1,7 +1,6 @@
 package org.rumbench.harness.run;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +39,6 @@ public record QuickstartTails(ExperimentPlan plan, Map<String, String> given, Li
   /// Whether a new run of this experiment with these `--set` arguments has a simulation.
   static boolean follows(String experiment, Map<String, String> given) {
     return experiment.equals(QUICKSTART) && given.keySet().stream().map(Settings::keyOf).allMatch(FREE_KEYS::contains);
-  }
-
-  /// Whether a stored run was to have one.
-  static boolean follows(StoredRun measured) {
-    return Files.exists(measured.directory().resolve(RunStore.SIMULATION_MARKER));
   }
 
   /// Empty if none of the measured designs can be simulated. `experiments` is the directory of the built-in ones.

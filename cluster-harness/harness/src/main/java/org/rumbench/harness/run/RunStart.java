@@ -58,7 +58,7 @@ record RunStart(
     String added = repeats == origin.record().experiment().repeats() ? "" : " --set " + REPEATS + "=" + repeats;
     return new RunStart(planned, first.startTime(), first.commandLine() + added,
         new RecordedRates(origin.inputs().rates()), checkpoint.notices(planned.plan(), now().replaceFirst("\\.\\d+", "")),
-        origin, checkpoint, QuickstartTails.follows(checkpoint.run()));
+        origin, checkpoint, checkpoint.run().expectsSimulation());
   }
 
   static RunStart rerun(
