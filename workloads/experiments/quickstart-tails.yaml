@@ -18,8 +18,8 @@ settings:
   workload: {spec: a, dataBytes: 125MB, update: whole-record, ageing: 2, overwrites: 0}
   workload.ycsb: {fieldcount: 1, fieldlength: 10000}
 phases:
-  # The interval of a p99 needs 40,000 reads and three overwrites.
-  - {name: run, rate: 1300, seconds: 64}
+  # Each of the four blocks of an interval spans one compaction cycle of size-tiered, which takes 32 s.
+  - {name: run, rate: 1300, seconds: 128}
 answer:
   metrics: [read-p99, read-p999]
 figures: [read-p99, read-p999]
