@@ -172,9 +172,10 @@ public final class ReportPage {
     body.append(CheckSection.html(run)).append(GoalSection.html(run));
     body.append(amplification(view)).append(showsTimings ? timings(view, extras) : "");
     body.append(designs(view)).append(parts.later());
-    // A ladder's first screen and section already have its tables.
+    // A ladder's first screen and section already have its tables, and a first screen of two parts is long enough.
     boolean isLadder = studies.stream().anyMatch(study -> study.isLead() && study.name().equals("ladder"));
-    body.append(Page.section("summary", "Summary", !isLadder, SummarySection.html(view)));
+    boolean isSummaryOpen = !isLadder && extras.simulation.filter(TailSimulation::hasTable).isEmpty();
+    body.append(Page.section("summary", "Summary", isSummaryOpen, SummarySection.html(view)));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study, answer)));
     body.append(DriversSection.html(run));
     if (!run.experiment().sweepKeys().isEmpty() && run.cells().stream().noneMatch(AgedStore::isPrepared)) {
