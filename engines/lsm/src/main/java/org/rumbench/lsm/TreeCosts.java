@@ -8,6 +8,7 @@ import org.rumbench.engine.DataProfile;
 import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.engine.cost.BackgroundReads;
 import org.rumbench.engine.cost.CacheModel;
+import org.rumbench.engine.cost.CacheModel.Reads;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Traffic;
 import org.rumbench.lsm.cost.TreeLoad;
@@ -70,27 +71,37 @@ public final class TreeCosts {
       List<CacheModel.Zone> logZones) {
     // In steady state, a compaction reads each byte of a table once.
     double tableBytesPerWrite = insertsPerWrite * model.writtenPerWrite() * load.entryBytes();
-    return new Costs(logBytesPerWrite + tableBytesPerWrite, fileReadsPerGet(logZones),
+    double logFills =
+        logZones.isEmpty() ? 0 : CacheModel.fillingReads(logBytesPerWrite, logZones.getFirst().readBytes());
+    Reads reads = readsPerGet(logZones, CacheModel.fillingReads(tableBytesPerWrite, blockBytes()), logFills);
+    return new Costs(logBytesPerWrite + tableBytesPerWrite, reads.count(),
         meanLogBytes + model.meanEntries() * load.entryBytes(), peakLogBytes + model.peakEntries() * load.entryBytes(),
         residentBytes(model.finalEntries()),
         memory.memtableBytes() + memory.minCacheBytes() + residentBytes(model.peakEntries()), "",
-        new BackgroundReads(tableBytesPerWrite, 0));
+        new BackgroundReads(tableBytesPerWrite, 0), reads.bytesEach());
   }
 
-  private double fileReadsPerGet(List<CacheModel.Zone> logZones) {
+  private Reads readsPerGet(List<CacheModel.Zone> logZones, double treeFills, double logFills) {
     double falsePositives = (model.runs() - 1 + traffic.absentShare()) * load.falsePositives();
     double usedBytes = memory.memtableBytes() + residentBytes(model.meanEntries());
     if (logZones.isEmpty() || blockCacheBytes() <= BudgetOptions.MIN_BLOCK_CACHE_BYTES) {
       List<CacheModel.Zone> zones = Stream.concat(zones().stream(), logZones.stream()).toList();
       // A paged index misses about as often as the data block behind it.
-      double indexReads = pagedShare() * CacheModel.fileReadsPerGet(traffic, zones(), usedBytes, falsePositives);
-      return indexReads + CacheModel.fileReadsPerGet(traffic, zones, usedBytes, falsePositives);
+      double indexReads = pagedShare() == 0
+          ? 0
+          : pagedShare() * CacheModel.reads(traffic, zones(), usedBytes, falsePositives, treeFills).count();
+      return CacheModel.reads(traffic, zones, usedBytes, falsePositives, treeFills + logFills)
+          .plus(new Reads(indexReads, indexReads * CacheModel.PAGE_BYTES));
     }
     // The tree has the block cache, and the log the memory that is left.
-    double treeReads =
-        CacheModel.fileReadsPerGet(traffic, zones(), traffic.memoryBytes() - blockCacheBytes(), falsePositives);
-    return treeReads
-        + CacheModel.fileReadsPerGet(traffic, logZones, usedBytes + Math.min(blockCacheBytes(), meanTableBytes()), 0);
+    double besideLogBytes = usedBytes + Math.min(blockCacheBytes(), meanTableBytes());
+    return CacheModel.reads(traffic, zones(), traffic.memoryBytes() - blockCacheBytes(), falsePositives, treeFills)
+        .plus(CacheModel.reads(traffic, logZones, besideLogBytes, 0, logFills));
+  }
+
+  /// The size of a data block in its file.
+  public double blockBytes() {
+    return sizes.blockEntries() * load.entryBytes();
   }
 
   /// The share of the tree's blocks that are in no cache, if nothing but the tree is read.
@@ -127,7 +138,7 @@ public final class TreeCosts {
 
   private List<CacheModel.Zone> zones() {
     double entryBytes = load.entryBytes();
-    double blockBytes = sizes.blockEntries() * entryBytes;
+    double blockBytes = blockBytes();
     List<CacheModel.Zone> zones = new ArrayList<>();
     double age = Math.min((double) load.bufferEntries(), traffic.writes()) / 2;
     for (TreeModel.Level level : model.upper()) {

@@ -49,6 +49,7 @@ final class WisckeyCosts {
     // A compaction reads each value that it relocates by itself.
     double scanned = log.scanned(options.collectDeadFraction());
     double lookupReads = (scanned + log.collected()) * tree.uncachedShare();
-    return costs.plus(new BackgroundReads(scanned * storedBytes, log.relocated() + lookupReads));
+    return costs.plus(new BackgroundReads(scanned * storedBytes, log.relocated() + lookupReads,
+        log.relocated() * storedBytes + lookupReads * tree.blockBytes()));
   }
 }

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.RunRecord;
@@ -19,10 +18,6 @@ import org.rumbench.result.VariantCells;
 /// @param settings   those of its options that the run's own command lacks
 public record NextStep(String purpose, String command, String experiment, Map<String, String> settings) {
   static final String RESUME = "./rumbench run --resume ";
-
-  private static final String TAIL_LATENCY = "tail-latency";
-  private static final String FIELD_COUNT = "workload.ycsb.fieldcount";
-  private static final String FIELD_LENGTH = "workload.ycsb.fieldlength";
 
   /// Empty if nothing is in doubt, or if no option of the run's command would help. A resume names the run by its id.
   public static Optional<NextStep> of(RunRecord run, RunAnswer answer) {
@@ -39,7 +34,8 @@ public record NextStep(String purpose, String command, String experiment, Map<St
     if (!isRepeatable(run)) {
       return Optional.empty();
     }
-    Optional<NextStep> tails = UndecidedTails.sentence(run, answer.table()).flatMap(_ -> tailLatency(run));
+    Optional<NextStep> tails = UndecidedTails.sentence(run, answer.table()).flatMap(_ -> TailStep.of(run))
+        .map(command -> toTails("to compare the tails on a modelled cloud disk", command));
     // A longer run on this machine would hardly separate the tails either. Idle priority would measure other ones.
     List<Warning> warnings = answer.warnings().stream()
         .filter(each -> !each.summary().equals(CpuContention.SUMMARY))
@@ -71,45 +67,8 @@ public record NextStep(String purpose, String command, String experiment, Map<St
         .filter(_ -> !remedy.settings().isEmpty());
   }
 
-  /// For the run's designs and its YCSB workload. A trace, a workload file and plugins would need the user's paths,
-  /// and a sweep has no single workload.
-  private static Optional<NextStep> tailLatency(RunRecord run) {
-    Map<String, String> configuration = run.provenance().configuration();
-    String workload = configuration.getOrDefault("workload.spec", "");
-    String designs = String.join(",", run.experiment().designs());
-    if (!workload.matches("[a-f]") || !designs.matches("[\\w,-]+") || configuration.containsKey("plugins.files")
-        || !configuration.getOrDefault("workload.trace", "-").equals("-")
-        || run.provenance().commandLine().contains(" --sweep ")) {
-      return Optional.empty();
-    }
-    Map<String, String> settings = new TreeMap<>();
-    StringBuilder command = new StringBuilder("./rumbench run " + TAIL_LATENCY);
-    if (!workload.equals("a")) {
-      settings.put("workload.spec", workload);
-      command.append(" --workload ").append(workload);
-    }
-    if (!designs.equals("leveled,size-tiered,bitcask,wisckey")) {
-      settings.put("engines", designs);
-      command.append(" --engines ").append(designs);
-    }
-    ownProperties(configuration).forEach((key, text) -> {
-      settings.put(key, text);
-      command.append(" --set ").append(key).append('=').append(text);
-    });
-    return Optional.of(
-        new NextStep("to compare the tails on a modelled cloud disk", command.toString(), TAIL_LATENCY, settings));
-  }
-
-  /// The mix, the skew and the record size, where the run has changed those of its workload.
-  private static Map<String, String> ownProperties(Map<String, String> configuration) {
-    Map<String, String> own = new TreeMap<>(configuration);
-    own.entrySet().removeIf(each -> !each.getValue().matches("[0-9.]+")
-        || !each.getKey().matches("workload\\.(zipf|ycsb\\.(field(count|length)|[a-z]+proportion))"));
-    if (own.containsKey(FIELD_COUNT) || own.containsKey(FIELD_LENGTH)) {
-      own.putIfAbsent(FIELD_COUNT, "10");
-      own.putIfAbsent(FIELD_LENGTH, "100");
-    }
-    return own;
+  private static NextStep toTails(String purpose, TailCommand command) {
+    return new NextStep(purpose, command.text(), TailCommand.EXPERIMENT, command.written());
   }
 
   /// A metric with pairs that more data may decide.
@@ -139,10 +98,11 @@ public record NextStep(String purpose, String command, String experiment, Map<St
     return Stream.concat(Warning.lines(answer.warnings()).stream(), ofPairs).toList();
   }
 
-  /// The same step after a run that has compared the tails in a simulation already.
-  NextStep afterSimulatedTails() {
-    return experiment.equals(TAIL_LATENCY)
-        ? new NextStep("for each design's highest load, and its tails with a rate limit", command, experiment, settings)
+  /// The same step after a run that has compared the tails in a simulation already. It goes on with that one's
+  /// conditions.
+  NextStep afterSimulatedTails(RunRecord measured) {
+    return experiment.equals(TailCommand.EXPERIMENT)
+        ? toTails("for each design's highest load, and its tails with a rate limit", TailStep.ofDesigns(measured))
         : this;
   }
 

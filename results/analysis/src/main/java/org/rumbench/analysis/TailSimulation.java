@@ -101,6 +101,6 @@ public record TailSimulation(
       String command = Unfinished.resumeCommand(measured, directory);
       return Optional.of(new NextStep("to finish the simulation", command, "", Map.of()));
     }
-    return hasTable() ? step.map(NextStep::afterSimulatedTails) : step;
+    return hasTable() ? step.map(each -> each.afterSimulatedTails(measured)) : step;
   }
 }

@@ -29,8 +29,11 @@ final class NextStepTest {
     RunFixture.Plan plan =
         new RunFixture.Plan("r", 7, List.of("leveled", "bitcask"), "", List.of(), 1, 8, 2_000, "", "");
     RunRecord run = TurnFixture.inTurns(RunFixture.write(new RunStore(root), plan).record(), _ -> 1);
-    tied = ChangedRuns.settings(
-        ChangedRuns.cells(run, cell -> cell.withMarks(List.of())), Map.of("workload.spec", "b"), COMMAND);
+    tied = given(ChangedRuns.cells(run, cell -> cell.withMarks(List.of())), Map.of("workload.spec", "b"));
+  }
+
+  private static RunRecord given(RunRecord run, Map<String, String> settings) {
+    return ChangedRuns.explicit(ChangedRuns.settings(run, settings, COMMAND), settings.keySet().toArray(String[]::new));
   }
 
   private static RunRecord with(Mark... marks) {
@@ -52,7 +55,8 @@ final class NextStepTest {
 
     assertThat(answer.details()).containsOnlyOnce("tails cannot be ranked");
     assertThat(Warning.line(answer.warnings())).doesNotContain("throughput");
-    assertThat(command(tied)).hasValue("./rumbench run tail-latency --workload b --engines leveled,bitcask");
+    assertThat(command(tied)).get().asString()
+        .startsWith("./rumbench run tail-latency --workload b --engines leveled,bitcask");
     assertThat(command(with(new Mark(MarkKind.COLD_JVM, "cold").inPhase(Phase.MAX)))).isEqualTo(command(tied));
   }
 
@@ -60,8 +64,8 @@ final class NextStepTest {
   void theStepToTailLatencyKeepsTheSkewAndTheRecordSize() {
     Map<String, String> own = Map.of("workload.spec", "a", "workload.zipf", "1.2", "workload.ycsb.fieldlength", "30");
 
-    assertThat(command(ChangedRuns.settings(tied, own, COMMAND)).orElseThrow())
-        .endsWith("--set workload.ycsb.fieldcount=10 --set workload.ycsb.fieldlength=30 --set workload.zipf=1.2");
+    assertThat(command(given(tied, own)).orElseThrow())
+        .contains("--zipf 1.2", "--set workload.ycsb.fieldcount=10 --set workload.ycsb.fieldlength=30");
   }
 
   @Test

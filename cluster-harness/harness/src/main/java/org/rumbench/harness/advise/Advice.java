@@ -116,7 +116,7 @@ public final class Advice {
 
   /// The warm-up of a read-heavy workload writes too little to say anything about compaction in the long run.
   private boolean correctsOnlyReads() {
-    return real.workload().isLongRun() && model.writesPerRecord() < 0.5;
+    return real.workload().isLongRun() && real.workload().writeShare() > 0 && model.writesPerRecord() < 0.5;
   }
 
   private boolean isModelTooSmall() {

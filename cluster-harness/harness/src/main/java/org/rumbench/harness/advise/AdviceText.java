@@ -86,12 +86,14 @@ final class AdviceText {
     List<String> notes = new ArrayList<>();
     Stream.of(question.notes(), real.workload().caveats(), question.plan().notices()).forEach(notes::addAll);
     if (question.device().isPresent()) {
-      notes.add("Loads leave out CPU, network and fsyncs, and say nothing of latency.");
+      notes.add("Loads assume direct reads, leave out CPU, network and fsyncs, and say nothing of latency.");
     } else if (question.deployment().flatMap(Deployment::device).isPresent()) {
       notes.add("The I/O of scans is not forecast. For the load that fills the disk, run tail-latency.");
     }
-    if (!question.ignoredSettings().isEmpty()) {
-      notes.add("The forecasts ignore " + list(question.ignoredSettings()) + ".");
+    List<String> ignored =
+        Stream.concat(question.ignoredSettings().stream(), IgnoredOptions.of(real).stream()).sorted().toList();
+    if (!ignored.isEmpty()) {
+      notes.add("The forecasts ignore " + list(ignored) + ".");
     }
     return notes.stream().map(note -> "Note: " + note).toList();
   }

@@ -25,11 +25,12 @@ import org.rumbench.workload.OperationType;
 /// @param isCapable   whether any limits would let it run the workload
 /// @param step        the options of its space ladder that it has; empty for none
 /// @param background  what its background work reads for each write
+/// @param readBytes   the size of a get's file read
 /// @param perGet      the requests of one get to the device
 /// @param perWrite    those of one write
 record Candidate(
     String design, Map<Quantity, Double> forecast, double memoryBytes, double diskBytes, List<String> obstacles,
-    boolean isCapable, Map<String, String> step, BackgroundReads background, DiskDemand perGet,
+    boolean isCapable, Map<String, String> step, BackgroundReads background, double readBytes, DiskDemand perGet,
     DiskDemand perWrite) {
   static Candidate of(
       EngineFactory design, Map<String, String> step, Scale real, Costs costs, Map<Quantity, Double> forecast) {
@@ -51,14 +52,21 @@ record Candidate(
           + AdviceText.disk(question.diskBytes()));
     }
     int recordBytes = real.workload().recordBytes();
-    // A tree reads the block around a record.
-    int readBytes = design instanceof KeyModel ? Math.max(CacheModel.PAGE_BYTES, recordBytes) : recordBytes;
+    double readBytes = readBytes(design, costs, recordBytes);
     Candidate candidate = new Candidate(design.name(), forecast, costs.peakMemoryBytes(), diskBytes, obstacles,
-        isCapable, step, costs.backgroundReads(),
+        isCapable, step, costs.backgroundReads(), readBytes,
         DiskDemand.ofGet(forecast.getOrDefault(Quantity.READ, 0.0), readBytes),
         DiskDemand.ofWrite(forecast.getOrDefault(Quantity.WRITE, 0.0) * recordBytes, costs.backgroundReads()));
     question.device().flatMap(device -> candidate.overload(real, device)).ifPresent(obstacles::add);
     return candidate;
+  }
+
+  /// Where a plugin's model does not say, a tree reads a page around the record.
+  private static double readBytes(EngineFactory design, Costs costs, int recordBytes) {
+    if (costs.bytesPerFileRead() > 0) {
+      return costs.bytesPerFileRead();
+    }
+    return design instanceof KeyModel ? Math.max(CacheModel.PAGE_BYTES, recordBytes) : recordBytes;
   }
 
   /// Why a design cannot run a workload at any size.
@@ -105,11 +113,12 @@ record Candidate(
     return forecast.getOrDefault(quantity, 0.0);
   }
 
-  /// What gets read, plus what writes cause to be written and read, in KiB per operation. A random read costs a page.
+  /// What gets read, plus what writes cause to be written and read, in KiB per operation. A random read costs at
+  /// least a page.
   double ioKibibytes(double getShare, double writeShare, int recordBytes) {
-    int pageBytes = Math.max(CacheModel.PAGE_BYTES, recordBytes);
-    double bytesPerWrite =
-        value(Quantity.WRITE) * recordBytes + background.sequentialBytes() + background.randomReads() * pageBytes;
-    return (getShare * value(Quantity.READ) * pageBytes + writeShare * bytesPerWrite) / 1024;
+    double randomBytes = Math.max(background.randomReads() * CacheModel.PAGE_BYTES, background.randomBytes());
+    double bytesPerWrite = value(Quantity.WRITE) * recordBytes + background.sequentialBytes() + randomBytes;
+    double bytesPerGet = value(Quantity.READ) * Math.max(CacheModel.PAGE_BYTES, readBytes);
+    return (getShare * bytesPerGet + writeShare * bytesPerWrite) / 1024;
   }
 }

@@ -2,13 +2,10 @@ package org.rumbench.harness.advise;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.Units;
@@ -21,9 +18,8 @@ import org.rumbench.harness.plan.SpaceLadders;
 public final class ClusterAdvice {
   private final Question question;
   private final Service service;
-  private final Map<String, DesignSizing> sizings = new LinkedHashMap<>();
+  private final ClusterSizing sizing;
   private final List<String> ruledOut = new ArrayList<>();
-  private final List<Cluster> fitting = new ArrayList<>();
 
   /// Makes the forecasts. `question` has the data of the service, and the limits of one node.
   public ClusterAdvice(Question question, Service service) {
@@ -33,67 +29,63 @@ public final class ClusterAdvice {
         "--total-rate needs the device of a node, such as --device gp3");
     this.question = question;
     this.service = service;
+    List<EngineFactory> capable = new ArrayList<>();
     for (EngineFactory design : question.modelledDesigns()) {
       List<String> missing = Candidate.missingCapabilities(design, question.workload());
       if (missing.isEmpty()) {
-        sizings.put(design.name(), new DesignSizing(question, design));
+        capable.add(design);
       } else {
         ruledOut.add(design.name() + " is ruled out: " + String.join("; ", missing) + ".");
       }
     }
-    for (Cluster each : sizings.values().parallelStream().map(sizing -> sizing.fewest(service)).toList()) {
-      if (each.fits()) {
-        fitting.add(each);
-      } else {
-        ruledOut.add(String.format(Locale.ROOT, "%s is ruled out: on %,d nodes it is still limited by %s.",
-            each.design(), each.nodes(), each.used().limit().words()));
-      }
+    sizing = ClusterSizing.of(question, service, capable);
+    sizing.unfit().forEach(each -> ruledOut.add(String.format(Locale.ROOT,
+        "%s is ruled out: on %,d nodes it is still limited by %s.",
+        each.design(), each.nodes(), each.used().limit().words())));
+  }
+
+  /// The answer, with the advice first. `pluginOptions` are those of the user's command, each after a space.
+  public String text(String pluginOptions) throws IOException {
+    if (sizing.fitting().isEmpty()) {
+      return paragraph(List.of("Advice: none fits. Raise the limits of a node.")) + paragraph(ruledOut) + "\n"
+          + heading() + paragraph(notes(question));
     }
+    Cluster advised = sizing.advised();
+    return paragraph(List.of(advice(advised))) + paragraph(new Caveats(question, sizing).sentences())
+        + table() + paragraph(remarks()) + paragraph(ruledOut) + "\n"
+        + heading() + paragraph(notes(question.withData(advised.dataBytes()))) + "\n"
+        + new TailModel(question, service, advised).text(pluginOptions);
   }
 
-  /// The designs that need about the fewest nodes: no more, if their needs are forecast too high by the known error.
-  private List<Cluster> alike() {
-    int fewest = fitting.stream().mapToInt(Cluster::nodes).min().orElseThrow();
-    Service lighter = new Service(service.dataBytes() / Verdict.TOLERANCE,
-        service.operationsPerSecond() / Verdict.LOAD_TOLERANCE, service.deployment(), service.headroom());
-    List<Cluster> alike = fitting.stream().filter(each -> sizing(each).fewest(lighter).nodes() <= fewest).toList();
-    return question.device().filter(_ -> service.operationsPerSecond() == 0)
-        .map(device -> Verdict.highestLoad(alike, Cluster::perOperation, device)).orElse(alike);
+  private static String paragraph(List<String> lines) {
+    return lines.stream().map(AdviceText::wrapped).collect(Collectors.joining());
   }
 
-  private DesignSizing sizing(Cluster cluster) {
-    return Objects.requireNonNull(sizings.get(cluster.design()));
+  private String advice(Cluster advised) {
+    String advice = "Advice: " + advised.design() + " on " + advised.size() + ".";
+    List<String> equal = sizing.equalToAdvised().stream().map(Cluster::design).toList();
+    if (!equal.isEmpty()) {
+      advice += " Within the error of the forecast, " + AdviceText.list(equal) + (equal.size() == 1 ? " is" : " are")
+          + " equal to it.";
+    }
+    List<String> merits = new ArrayList<>();
+    if (sizing.finalists().size() < sizing.smallest().size()) {
+      merits.add("serves the highest load");
+    }
+    if (sizing.finalists().size() > 1) {
+      merits.add((merits.isEmpty() ? "" : "then ") + "needs the least disk space");
+    }
+    return merits.isEmpty() ? advice : advice + " Of the designs with that count, it " + AdviceText.list(merits) + ".";
   }
 
-  private double diskBytes(Cluster cluster) {
-    return cluster.needs().diskBytes() * service.survivors(cluster.nodes());
-  }
-
-  /// The answer. `tailCheck` starts the command that simulates its workload on its device.
-  public String text(String tailCheck) throws IOException {
+  private List<String> remarks() {
     List<String> lines = new ArrayList<>();
-    String check = "";
-    if (fitting.isEmpty()) {
-      lines.add("Advice: none fits. Raise the limits of a node.");
-    } else {
-      List<Cluster> alike = alike();
-      List<Cluster> best = Verdict.leastSpace(alike, this::diskBytes);
-      lines.add(advice(alike, best));
-      Cluster first =
-          Collections.min(best, Comparator.comparingInt(Cluster::nodes).thenComparingDouble(this::diskBytes));
-      check = "\nTo check the tail latency of " + first.design() + ", on a simulated scale model"
-          + (service.operationsPerSecond() > 0 ? " whose disks are as busy" : "") + ":\n  "
-          + tailCheck + TailModel.arguments(question, service, first) + "\n";
-    }
-    fitting.stream().filter(each -> !each.step().isEmpty()).forEach(each -> lines.add(
+    sizing.fitting().stream().filter(each -> !each.step().isEmpty()).forEach(each -> lines.add(
         "The row of " + each.design() + " needs " + SpaceLadders.arguments(each.design(), each.step()) + "."));
-    fitting.stream().filter(each -> each.needs().memoryBytes() * Verdict.TOLERANCE > question.memoryBytes()).forEach(
-        each -> lines.add(each.design() + " fills over 80 % of the memory without a cache, so forecast error could "
-            + "change whether it fits."));
-    lines.addAll(ruledOut);
-    lines.addAll(notes());
-    return heading() + (fitting.isEmpty() ? "" : table()) + "\n"
-        + lines.stream().map(AdviceText::wrapped).collect(Collectors.joining()) + check;
+    sizing.fitting().stream().filter(each -> each.needs().memoryBytes() * Verdict.TOLERANCE > question.memoryBytes())
+        .forEach(each -> lines.add(each.design() + " fills over 80 % of the memory without a cache, so forecast error "
+            + "could change whether it fits."));
+    return lines;
   }
 
   private String heading() {
@@ -111,34 +103,31 @@ public final class ClusterAdvice {
   private String table() {
     Map<String, Function<Cluster, String>> columns = new LinkedHashMap<>(Map.of("design", Cluster::design));
     columns.put("nodes", each -> Units.number(each.nodes()));
-    columns.put("limited by", each ->
-        each.nodes() == service.deployment().replicas() ? "replicas" : sizing(each).limit(service, each).words());
+    columns.put("limited by", each -> sizing.limit(each).map(Limit::words).orElse("replicas"));
     columns.put("data/node", each -> AdviceText.disk(each.dataBytes()));
     columns.put("peak disk/node", each -> AdviceText.disk(each.needs().diskBytes()));
+    if (service.operationsPerSecond() > 0) {
+      columns.put("op/s per node", each -> Units.number(each.requestsPerSecond()));
+    }
+    if (question.workload().getShare() > 0) {
+      columns.put("cache hits", ClusterAdvice::cacheHits);
+    }
     question.device().ifPresent(
         _ -> columns.put("fills the disks at, op/s", each -> AdviceText.load(each.perOperation())));
     return "\nFORECAST from cost models, with " + AdviceText.percent(service.headroom())
         + " of disk space and load free"
         + (service.deployment().replicas() == 1 ? "" : " after the loss of one node") + "\n"
-        + AdviceText.table(columns, fitting);
+        + AdviceText.table(columns, sizing.fitting());
   }
 
-  private String advice(List<Cluster> alike, List<Cluster> best) {
-    String chosen = AdviceText.list(best.stream()
-        .map(each -> each.design() + " on " + Units.number(each.nodes()) + (each.nodes() == 1 ? " node" : " nodes"))
-        .toList());
-    if (alike.size() == 1) {
-      boolean isAlone = fitting.stream().filter(each -> each.nodes() <= best.getFirst().nodes()).count() == 1;
-      return "Advice: " + chosen + (isAlone ? "." : ", where it serves the highest load.");
-    }
-    return "Advice: " + (best.size() == 1 ? "" : "no difference between ") + chosen + ". The nodes that "
-        + AdviceText.list(alike.stream().map(Cluster::design).toList()) + " need are equal within the error of the "
-        + "forecast, " + (best.equals(alike) ? "and so is their disk space." : "so the least disk space decides.");
+  /// The share of the gets that read no file, if no get reads more than one.
+  private static String cacheHits(Cluster cluster) {
+    return Math.round(100 * Math.max(0, 1 - cluster.needs().fileReadsPerGet())) + " %";
   }
 
-  private List<String> notes() {
+  private List<String> notes(Question node) {
     Deployment deployment = service.deployment();
-    List<String> notes = new ArrayList<>(AdviceText.notes(Scale.real(question)));
+    List<String> notes = new ArrayList<>(AdviceText.notes(Scale.real(node)));
     if (service.operationsPerSecond() == 0) {
       notes.add("Note: Without --total-rate, the nodes only hold the data; their CPU and network are left out too.");
     }

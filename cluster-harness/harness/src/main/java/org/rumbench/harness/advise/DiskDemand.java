@@ -28,10 +28,11 @@ record DiskDemand(List<Requests> requests) {
 
   /// Of one write, with the background work that it causes.
   static DiskDemand ofWrite(double writtenBytes, BackgroundReads background) {
+    double randomReadBytes = background.randomReads() > 0 ? background.randomBytes() / background.randomReads() : 0;
     return new DiskDemand(List.of(
         Requests.of(true, writtenBytes / MAX_REQUEST_BYTES, MAX_REQUEST_BYTES, false),
         Requests.of(false, background.sequentialBytes() / MAX_REQUEST_BYTES, MAX_REQUEST_BYTES, false),
-        Requests.of(false, background.randomReads(), 2 * Device.PAGE_BYTES, true)));
+        Requests.of(false, background.randomReads(), randomReadBytes + Device.PAGE_BYTES, true)));
   }
 
   DiskDemand times(double factor) {

@@ -11,7 +11,9 @@ public enum Limit {
   CPU("CPU"),
   STALLS("stalls"),
   SPACE("space"),
-  MEMORY("memory");
+  MEMORY("memory"),
+  /// Bitcask cannot address a larger one, whatever the memory.
+  KEY_DIRECTORY("key directory");
 
   private final String words;
 

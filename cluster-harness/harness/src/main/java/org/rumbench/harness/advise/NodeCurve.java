@@ -1,12 +1,15 @@
 package org.rumbench.harness.advise;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.DoubleBinaryOperator;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.cost.Costs;
+import org.rumbench.storage.sim.DeviceModel;
 
 /// What one node needs over the size of its data, for one design at one space step. One owner.
 ///
@@ -24,27 +27,51 @@ final class NodeCurve {
 
   /// @param perGet   the utilisation of the device at one get per second
   /// @param perWrite that at one write per second
-  record Needs(double diskBytes, double memoryBytes, Utilisation perGet, Utilisation perWrite) {
+  record Needs(double diskBytes, double memoryBytes, double fileReadsPerGet, Utilisation perGet, Utilisation perWrite) {
+    /// What runs out if the memory does.
+    Limit memoryLimit() {
+      return memoryBytes > Long.MAX_VALUE ? Limit.KEY_DIRECTORY : Limit.MEMORY;
+    }
+
     Needs combine(Needs other, DoubleBinaryOperator operator) {
       return new Needs(operator.applyAsDouble(diskBytes, other.diskBytes),
-          operator.applyAsDouble(memoryBytes, other.memoryBytes), perGet.combine(other.perGet, operator),
+          operator.applyAsDouble(memoryBytes, other.memoryBytes),
+          operator.applyAsDouble(fileReadsPerGet, other.fileReadsPerGet), perGet.combine(other.perGet, operator),
           perWrite.combine(other.perWrite, operator));
     }
   }
 
+  private record Forecast(Candidate node, boolean isBlocked) {}
+
   private final Question question;
   private final EngineFactory design;
   private final Map<String, String> step;
+  private final Optional<DeviceModel> device;
+  /// By the size of the data. They hold for any device.
+  private final Map<Double, Forecast> forecasts;
   private final double nodeBytes;
   private final NavigableMap<Double, Needs> byDataBytes = new TreeMap<>();
 
   NodeCurve(Question question, EngineFactory design, Map<String, String> step) {
+    this(question, design, step, question.device(), new HashMap<>());
+  }
+
+  private NodeCurve(
+      Question question, EngineFactory design, Map<String, String> step, Optional<DeviceModel> device,
+      Map<Double, Forecast> forecasts) {
+    this.device = device;
+    this.forecasts = forecasts;
     this.question = question;
     this.design = design;
     this.step = step;
     this.nodeBytes = Math.min(question.memoryBytes(), question.diskBytes());
     double firstBytes = FIRST_SHARE * nodeBytes;
-    byDataBytes.put(firstBytes, forecast(firstBytes));
+    byDataBytes.put(firstBytes, needs(firstBytes));
+  }
+
+  /// The curve on another device. It must have the same owner.
+  NodeCurve on(DeviceModel other) {
+    return new NodeCurve(question, design, step, Optional.of(other), forecasts);
   }
 
   Map<String, String> step() {
@@ -71,11 +98,11 @@ final class NodeCurve {
 
   /// Where a design meets an obstacle, it also adds the largest size without it.
   private void extend(double nextBytes) {
-    Needs next = forecast(nextBytes);
+    Needs next = needs(nextBytes);
     double blockedBytes = nextBytes;
     for (int i = 0; i < BISECTIONS && next.memoryBytes == BLOCKED; i++) {
       double middleBytes = (byDataBytes.lastKey() + blockedBytes) / 2;
-      Needs middle = forecast(middleBytes);
+      Needs middle = needs(middleBytes);
       if (middle.memoryBytes == BLOCKED) {
         blockedBytes = middleBytes;
       } else {
@@ -89,12 +116,16 @@ final class NodeCurve {
     byDataBytes.put(dataBytes, needs.combine(byDataBytes.lastEntry().getValue(), Math::max));
   }
 
-  private Needs forecast(double dataBytes) {
+  private Needs needs(double dataBytes) {
+    Forecast forecast = forecasts.computeIfAbsent(dataBytes, this::forecast);
+    Candidate node = forecast.node;
+    return new Needs(node.diskBytes(), forecast.isBlocked ? BLOCKED : node.memoryBytes(), node.value(Quantity.READ),
+        device.map(node.perGet()::on).orElse(IDLE), device.map(node.perWrite()::on).orElse(IDLE));
+  }
+
+  private Forecast forecast(double dataBytes) {
     Scale real = Scale.real(question.withData(dataBytes));
     Costs costs = real.costs(design, step);
-    Candidate node = Candidate.of(design, step, real, costs, real.forecast(costs));
-    double memoryBytes = costs.obstacle().isEmpty() ? node.memoryBytes() : BLOCKED;
-    return new Needs(node.diskBytes(), memoryBytes, question.device().map(node.perGet()::on).orElse(IDLE),
-        question.device().map(node.perWrite()::on).orElse(IDLE));
+    return new Forecast(Candidate.of(design, step, real, costs, real.forecast(costs)), !costs.obstacle().isEmpty());
   }
 }

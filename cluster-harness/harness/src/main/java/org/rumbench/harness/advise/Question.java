@@ -12,6 +12,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.KeyModel;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.MemoryBudget;
@@ -28,9 +29,10 @@ import org.rumbench.storage.sim.DeviceModel;
 /// @param plan      these settings as the planner resolves them, with the engine options for the real memory
 /// @param notes     assumptions to print with the answer
 /// @param deployment the device and the replication, if the user gave any
+/// @param workload  that of the plan, unless the question asks what another would need
 public record Question(
     double dataBytes, double diskBytes, double operationsPerSecond, Map<String, String> given, ExperimentPlan plan,
-    List<String> notes, Optional<Deployment> deployment) {
+    List<String> notes, Optional<Deployment> deployment, WorkloadProfile workload) {
   /// The settings that some forecast reads, beside those of the replication.
   private static final Pattern FORECAST = Pattern.compile("engines|engine\\..*|plugins\\..*|workload\\..*");
   private static final Pattern FORECAST_OF_DEVICE =
@@ -56,8 +58,7 @@ public record Question(
       throw new UserException(
           "--set workload.overwrites: must be above 0 and at most " + WorkloadProfile.MAX_OVERWRITES);
     }
-    Question question = new Question(dataBytes, diskBytes, 0, given, plan, notes, Optional.empty());
-    WorkloadProfile workload = question.workload();
+    WorkloadProfile workload = WorkloadProfile.of(plan.base());
     int digits = Long.toString((long) (dataBytes / workload.recordBytes())).length();
     if (workload.spec().isOrdered() && workload.spec().keyBytes() == 0 && workload.spec().zeroPadding() < digits) {
       // Ordered keys grow with the number of records. Padding gives every scale the keys of the real size.
@@ -65,17 +66,24 @@ public record Question(
       padded.put("workload.ycsb.zeropadding", Integer.toString(digits));
       return of(dataBytes, memoryBytes, diskBytes, padded, notes);
     }
-    return question;
+    return new Question(dataBytes, diskBytes, 0, given, plan, notes, Optional.empty(), workload);
   }
 
   /// The same for a node that serves this request rate.
   public Question at(double rate, Optional<Deployment> on) {
-    return new Question(dataBytes, diskBytes, rate, given, plan, notes, on);
+    return new Question(dataBytes, diskBytes, rate, given, plan, notes, on, workload);
   }
 
   /// The same for a node with this much data.
   Question withData(double bytes) {
-    return new Question(bytes, diskBytes, operationsPerSecond, given, plan, notes, deployment);
+    return new Question(bytes, diskBytes, operationsPerSecond, given, plan, notes, deployment, workload);
+  }
+
+  /// The same if all keys are equally popular.
+  Question withUniformKeys() {
+    Configuration uniform = plan.base().with(Map.of("workload.distribution", "uniform", "workload.zipf", "-"));
+    return new Question(
+        dataBytes, diskBytes, operationsPerSecond, given, plan, notes, deployment, WorkloadProfile.of(uniform));
   }
 
   /// The device whose load is forecast: none for a workload with scans, whose I/O no cost model knows.
@@ -94,7 +102,7 @@ public record Question(
     return designs;
   }
 
-  /// The given settings that no forecast reads.
+  /// The given settings that no forecast reads, apart from the options of engines.
   List<String> ignoredSettings() {
     boolean hasDevice = device().isPresent();
     return Stream.concat(given.keySet().stream().filter(key -> !FORECAST.matcher(key).matches()),
@@ -125,9 +133,5 @@ public record Question(
 
   double memoryBytes() {
     return (double) MemoryBudget.bytes(plan.base());
-  }
-
-  WorkloadProfile workload() {
-    return WorkloadProfile.of(plan.base());
   }
 }

@@ -52,7 +52,7 @@ record Scale(Question question, WorkloadProfile workload, double dataBytes) {
     return Math.min(real, Math.max((double) floor, real * dataBytes / question.dataBytes()));
   }
 
-  private EngineOptions options(EngineFactory design, Map<String, String> overrides) {
+  EngineOptions options(EngineFactory design, Map<String, String> overrides) {
     Map<String, String> texts = new TreeMap<>(question.plan().base().under("engine." + design.name() + "."));
     texts.putAll(overrides);
     return EngineOptions.of(design.options(), texts);

@@ -24,6 +24,8 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
   /// The overwrites per record of the long run, and the most that the cost models resolve.
   static final int MAX_OVERWRITES = 20;
 
+  /// The long run of a workload without writes has so many gets per record that the cold start does not count.
+  private static final double READ_ONLY_GETS = 10_000;
   private static final double ZIPF_EXPONENT = 0.99;
   private static final double YCSB_RANKS = 1e10;
 
@@ -45,7 +47,7 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
     double weight = script.ageingReplacesWrites(spec) ? 0 : agedWrites / counted.writes();
     return new Costs(all.bytesPerWrite() + weight * (all.bytesPerWrite() - aged.bytesPerWrite()), all.fileReadsPerGet(),
         all.meanDiskBytes() + weight * (all.meanDiskBytes() - aged.meanDiskBytes()), all.peakDiskBytes(),
-        all.indexBytes(), all.peakMemoryBytes(), all.obstacle(), all.backgroundReads());
+        all.indexBytes(), all.peakMemoryBytes(), all.obstacle(), all.backgroundReads(), all.bytesPerFileRead());
   }
 
   private double scale(long records) {
@@ -56,7 +58,9 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
     List<CellScript.Step> steps = script.steps(Kind.COUNTED, Kind.READS);
     double operations = scale(records)
         * (writeShare() > 0 ? CellScript.writes(steps) / writeShare() : (double) CellScript.operations(steps));
-    if (isLongRun) {
+    if (isLongRun && writeShare() == 0) {
+      operations = records * READ_ONLY_GETS;
+    } else if (isLongRun) {
       // Inserts leave no garbage, so they do not age the store.
       double writes = (double) records * MAX_OVERWRITES * overwriteShare() / writeShare();
       operations = Math.max(operations, writes / writeShare());
@@ -87,9 +91,10 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
     return values;
   }
 
-  /// A warm-up can end before the largest compaction, which decides whether a design fits.
+  /// A warm-up can end before the largest compaction, which decides whether a design fits, or before the cache
+  /// is warm.
   WorkloadProfile longRun() {
-    return new WorkloadProfile(spec, script, overwriteShare() > 0);
+    return new WorkloadProfile(spec, script, overwriteShare() > 0 || writeShare() == 0);
   }
 
   /// The records to load so that the inserts of the warm-up bring them to `records`.

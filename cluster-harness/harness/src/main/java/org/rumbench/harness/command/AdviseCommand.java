@@ -94,11 +94,11 @@ final class AdviseCommand implements Callable<Integer> {
   @Option(names = "--zipf", paramLabel = "EXPONENT", description = WorkloadOptions.ZIPF)
   private @Nullable String zipf;
 
-  @Option(names = "--rate", paramLabel = "N",
+  @Option(names = "--rate", paramLabel = "N", converter = QuantityOptions.Rate.class,
       description = "Requests per second that a node's engine serves. With a device, it rules out slower designs.")
   private @Nullable Double rate;
 
-  @Option(names = "--compression", paramLabel = "RATIO",
+  @Option(names = "--compression", paramLabel = "RATIO", converter = QuantityOptions.Ratio.class,
       description = WorkloadOptions.COMPRESSION + " Designs that can then use zstd.")
   private @Nullable Double compression;
 
@@ -129,12 +129,17 @@ final class AdviseCommand implements Callable<Integer> {
       description = "Print the errors of the forecasts in directory ADVICE against RUN, a run of its check.yaml.")
   private List<String> check = new ArrayList<>();
 
+  @Option(names = "--p99", hidden = true)
+  private @Nullable String p99;
+
   @Mixin
-  @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
   private PluginsOption plugins = new PluginsOption();
 
   @Override
   public Integer call() throws IOException {
+    UserException.require(p99 == null,
+        "--p99: advise forecasts no latency; leave it out, and give the target to run tail-latency as in --set "
+            + "ladder.target=10ms");
     if (!check.isEmpty()) {
       return compare();
     }
@@ -199,7 +204,7 @@ final class AdviseCommand implements Callable<Integer> {
     refuseWith(ServiceOptions.DATA, "--data", "--rate", "--model-data", "--check-data", "--out");
     Question question = question(service.data());
     return new ClusterAdvice(question, service.service(question.dataBytes(), question.deployment().orElseThrow()))
-        .text(TailCheck.command(question));
+        .text(plugins.typed());
   }
 
   private String fromKeys() throws IOException {
@@ -215,9 +220,12 @@ final class AdviseCommand implements Callable<Integer> {
   }
 
   private Question question(@Nullable String dataSize) throws IOException {
-    if (dataSize == null || memory == null) {
+    if (dataSize == null) {
       throw new UserException("advise needs the size of a node, such as --data 500GB --memory 64GiB; for a cluster, "
           + ServiceOptions.DATA + " replaces --data");
+    }
+    if (memory == null) {
+      throw new UserException("advise needs the memory of a node's engine; add it as in --memory 64GiB");
     }
     boolean isCluster = service.data() != null;
     Map<String, String> given = new TreeMap<>(service.settings());

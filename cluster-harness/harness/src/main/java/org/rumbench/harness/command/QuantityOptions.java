@@ -4,7 +4,7 @@ import org.rumbench.analysis.Units;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Converters for options that are a size or a duration. A bare number is in the unit that the converter is named after.
+/// Converters for options that are a quantity. A bare number is in the unit that the converter is named after.
 final class QuantityOptions {
   private QuantityOptions() {}
 
@@ -28,6 +28,20 @@ final class QuantityOptions {
     @Override
     public Double convert(String text) {
       return parse(text, "s");
+    }
+  }
+
+  static final class Rate implements ITypeConverter<Double> {
+    @Override
+    public Double convert(String text) {
+      return parse(text, "op/s");
+    }
+  }
+
+  static final class Ratio implements ITypeConverter<Double> {
+    @Override
+    public Double convert(String text) {
+      return parse(text, "×");
     }
   }
 

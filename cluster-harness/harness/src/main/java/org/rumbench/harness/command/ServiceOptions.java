@@ -19,7 +19,8 @@ final class ServiceOptions {
       description = "Size a cluster for this much live data, without replicas; measure and write nothing.")
   private @Nullable String data;
 
-  @Option(names = "--total-rate", paramLabel = "N", description = "Requests per second of all clients.")
+  @Option(names = "--total-rate", paramLabel = "N", converter = QuantityOptions.Rate.class,
+      description = "Requests per second of all clients.")
   private @Nullable Double rate;
 
   @Option(names = "--replicas", paramLabel = "N", description = "Replication factor; default: 3.")

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import org.rumbench.analysis.TailCommand;
 import org.rumbench.harness.UserException;
 import org.rumbench.workload.system.WorkloadFiles;
 
@@ -15,7 +16,6 @@ public final class WorkloadOptions {
   public static final String COMPRESSION = "How well values compress: a ratio up to 20, such as 2, or its reciprocal.";
   public static final String KEY_BYTES = "Size of a key, 8 to 204 B; default: YCSB's, about 23 B.";
   public static final String ZIPF = "Draw true Zipf keys with this exponent, from 0 (uniform) to 2.";
-  private static final String YCSB = "workload.ycsb.";
 
   private WorkloadOptions() {}
 
@@ -25,8 +25,7 @@ public final class WorkloadOptions {
   }
 
   public static Map<String, String> ofValueBytes(int valueBytes) {
-    return Map.of(YCSB + "fieldcount", "1", YCSB + "fieldlength", Integer.toString(valueBytes),
-        YCSB + "fieldlengthdistribution", "constant", "workload.update", "whole-record");
+    return TailCommand.ofValueBytes(Integer.toString(valueBytes));
   }
 
   /// Cassandra prints the ratio as compressed over plain size.
@@ -46,9 +45,7 @@ public final class WorkloadOptions {
 
   /// Updates are the rest.
   public static Map<String, String> ofReads(String text) {
-    String reads = share(text);
-    return Map.of(YCSB + "readproportion", reads,
-        YCSB + "updateproportion", BigDecimal.ONE.subtract(new BigDecimal(reads)).toPlainString());
+    return TailCommand.ofReads(share(text));
   }
 
   /// The value of `--reads` as a fraction.

@@ -49,14 +49,18 @@ class ClusterAdviceTest {
     DesignSizing sizing = new DesignSizing(node, design);
     Service service = new Service(5e10, 100, node.deployment().orElseThrow(), random.nextDouble(0.1, 0.4));
     int nodes = 0;
+    Map<String, String> options = Map.of();
     for (int step = 0; step < 200; step++) {
       double growth = random.nextDouble(1, 1.12);
       boolean isOfData = random.nextBoolean();
       service = new Service(service.dataBytes() * (isOfData ? growth : 1),
           service.operationsPerSecond() * (isOfData ? 1 : growth), service.deployment(), service.headroom());
       Cluster cluster = sizing.fewest(service);
-      assertThat(cluster.nodes()).as(source).isGreaterThanOrEqualTo(Math.max(nodes, service.deployment().replicas()));
+      // Other options replace the defaults only once they save several nodes.
+      int least = cluster.step().equals(options) ? nodes : 0;
+      assertThat(cluster.nodes()).as(source).isGreaterThanOrEqualTo(Math.max(least, service.deployment().replicas()));
       nodes = cluster.nodes();
+      options = cluster.step();
       if (cluster.fits() && step % 40 == 39) {
         checkLimits(node, design, service, cluster, source);
       }

@@ -92,7 +92,8 @@ class ScaleTest {
 
   private static List<Candidate> candidates(String design) {
     DiskDemand none = new DiskDemand(List.of());
-    return List.of(new Candidate(design, Map.of(), 0, 0, List.of(), true, Map.of(), BackgroundReads.NONE, none, none));
+    return List.of(new Candidate(design, Map.of(), 0, 0, List.of(), true, Map.of(), BackgroundReads.NONE, 0,
+        none, none));
   }
 
   private static Scale scale(double realBytes, double dataBytes, Map<String, String> given) throws IOException {

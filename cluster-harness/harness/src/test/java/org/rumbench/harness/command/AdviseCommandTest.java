@@ -2,10 +2,9 @@ package org.rumbench.harness.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.rumbench.harness.command.AdviseOutput.output;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -154,7 +153,7 @@ class AdviseCommandTest {
   void nodeCountsThatSpaceDecidesHaveAMarginAndACheck() {
     assertThat(output(0, "advise --value-bytes 300 --total-data 20TB --memory 16GiB --disk 500GB "
         + "--set engines=leveled,wisckey --set engine.leveled.levelMultiplier=4"))
-        .contains("are equal within the error", "CPU and network", "run tail-latency");
+        .contains("is equal to it", "CPU and network", "run tail-latency");
   }
 
   @Test
@@ -191,9 +190,9 @@ class AdviseCommandTest {
 
     assertThat(text).contains("FORECAST", "30 % of disk space and load free after the loss of one node",
         "leave out CPU, network").containsPattern("leveled +[0-9]+ +requests").contains("Advice: leveled on ");
-    assertThat(check).contains("tail-latency --device gp3 --value-bytes 300 --reads 0.70 --set ladder.target=10ms");
+    assertThat(check).contains("tail-latency --value-bytes 300 --reads 0.70 --device gp3", "ladder.target=10ms");
     // The model reads more per get than a real node, and that node's 8,571 op/s would overload it.
-    assertThat(check).containsPattern("--data 10463kB --memory 2MiB --set rate.base=[45][0-9]{3}$");
+    assertThat(check).containsPattern("--data 10463kB --memory 2MiB .*--set rate.base=[45][0-9]{3}$");
     output(0, check.replace("tail-latency", "../../workloads/experiments/tail-latency.yaml") + " --plan");
   }
 
@@ -339,12 +338,5 @@ class AdviseCommandTest {
     assertThat(output(2, ask)).contains("never overwritten");
     Files.writeString(out.resolve("forecasts.json"), "{\"version\": 1}");
     assertThat(output(2, check + "/check")).contains("is corrupt");
-  }
-
-  private static String output(int status, String line) {
-    StringWriter text = new StringWriter();
-    assertThat(RumbenchCommand.execute(new PrintWriter(text, true), line.split(" ", -1))).as("%s: %s", line, text)
-        .isEqualTo(status);
-    return text.toString().replace("\n  ", " ");
   }
 }

@@ -10,9 +10,18 @@ package org.rumbench.engine.cost;
 /// @param peakMemoryBytes their largest size plus full write buffers; without the read cache
 /// @param obstacle        the limit of the implementation that this size exceeds; empty for none
 /// @param backgroundReads what background work reads for each write
+/// @param bytesPerFileRead the mean size of the file reads of gets; 0 if the model does not say
 public record Costs(
     double bytesPerWrite, double fileReadsPerGet, double meanDiskBytes, double peakDiskBytes, double indexBytes,
-    double peakMemoryBytes, String obstacle, BackgroundReads backgroundReads) {
+    double peakMemoryBytes, String obstacle, BackgroundReads backgroundReads, double bytesPerFileRead) {
+  /// Without the size of a file read.
+  public Costs(
+      double bytesPerWrite, double fileReadsPerGet, double meanDiskBytes, double peakDiskBytes, double indexBytes,
+      double peakMemoryBytes, String obstacle, BackgroundReads backgroundReads) {
+    this(bytesPerWrite, fileReadsPerGet, meanDiskBytes, peakDiskBytes, indexBytes, peakMemoryBytes, obstacle,
+        backgroundReads, 0);
+  }
+
   /// Without background reads.
   public Costs(
       double bytesPerWrite, double fileReadsPerGet, double meanDiskBytes, double peakDiskBytes, double indexBytes,
@@ -24,6 +33,6 @@ public record Costs(
   /// These costs with further background reads.
   public Costs plus(BackgroundReads more) {
     return new Costs(bytesPerWrite, fileReadsPerGet, meanDiskBytes, peakDiskBytes, indexBytes, peakMemoryBytes,
-        obstacle, backgroundReads.plus(more));
+        obstacle, backgroundReads.plus(more), bytesPerFileRead);
   }
 }

@@ -80,12 +80,13 @@ public final class BitcaskForecast {
         + HINT_BUFFERS * Math.min(segmentRecords, log.peakRecords()) * (HintDescriptor.KEY_OFFSET + data.keyBytes());
     double mergeOutputBytes = Math.min(log.collected() * traffic.writes() * storedBytes(),
         (1 - options.mergeDeadFraction()) * Math.min(options.mergeMaximumInputBytes(), data.liveBytes()));
-    return new Costs((1 + log.collected()) * storedBytes(),
-        CacheModel.fileReadsPerGet(traffic, log.zones(traffic, fileBytes), memoryBytes, 0),
+    CacheModel.Reads reads = CacheModel.reads(traffic, log.zones(traffic, fileBytes), memoryBytes, 0,
+        CacheModel.fillingReads((1 + log.collected()) * fileBytes, fileBytes));
+    return new Costs((1 + log.collected()) * storedBytes(), reads.count(),
         log.meanRecords() * storedBytes() + options.segmentBytes() / 2.0,
         log.peakRecords() * storedBytes() + options.segmentBytes() + mergeOutputBytes, directoryBytes, memoryBytes,
         directoryBytes > KeyDirectory.MAX_BYTES ? "its key directory cannot address more than 64 GiB" : "",
-        new BackgroundReads(log.scanned(options.mergeDeadFraction()) * fileBytes, 0));
+        new BackgroundReads(log.scanned(options.mergeDeadFraction()) * fileBytes, 0), reads.bytesEach());
   }
 
   /// Size of a record as the segment counters have it.

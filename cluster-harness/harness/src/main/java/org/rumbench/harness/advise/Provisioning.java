@@ -1,0 +1,78 @@
+package org.rumbench.harness.advise;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.rumbench.analysis.Units;
+import org.rumbench.harness.advise.DesignSizing.Cluster;
+import org.rumbench.storage.sim.DeviceModel;
+
+/// Finds the IOPS and the bandwidth of a cloud volume at which a service needs fewer nodes.
+final class Provisioning {
+  /// The most that one gp3 volume can have.
+  private static final long MAX_IOPS = 80_000;
+  private static final long MAX_BYTES_PER_SECOND = 2_000L << 20;
+  private static final MathContext ROUNDED_UP = new MathContext(2, RoundingMode.CEILING);
+
+  private Provisioning() {}
+
+  /// Empty unless the volume sets the advised count, and a faster one would lower it.
+  static Optional<String> sentence(ClusterSizing sizing, DeviceModel volume) {
+    Cluster advised = sizing.advised();
+    Optional<Limit> limit = sizing.limit(advised).filter(each -> each == Limit.REQUESTS || each == Limit.BYTES);
+    if (limit.isEmpty()) {
+      return Optional.empty();
+    }
+    DeviceModel needed = needed(sizing, volume);
+    Cluster smaller = sizing.on(needed).advised();
+    if (smaller.nodes() >= advised.nodes()) {
+      return Optional.empty();
+    }
+    List<String> rates = new ArrayList<>();
+    List<String> options = new ArrayList<>();
+    if (needed.readIops() != volume.readIops() || needed.writeIops() != volume.writeIops()) {
+      rates.add(Units.number((double) needed.readIops()) + " IOPS");
+      options.add(options("Iops=" + needed.readIops()));
+    }
+    if (needed.readBytesPerSecond() != volume.readBytesPerSecond()
+        || needed.writeBytesPerSecond() != volume.writeBytesPerSecond()) {
+      rates.add(Units.number((double) needed.readBytesPerSecond() / 1e6) + " MB/s");
+      options.add(options("BytesPerSecond=" + needed.readBytesPerSecond()));
+    }
+    return Optional.of("The volume's %s this count. With %s per volume, %s would need %s, if the instances sustain "
+        .formatted(limit.get() == Limit.REQUESTS ? "IOPS set" : "bandwidth sets", AdviceText.list(rates),
+            smaller.design(), smaller.size())
+        + "that: add " + String.join(" ", options));
+  }
+
+  /// A volume has one figure for reads and writes, but the model has a key for each.
+  private static String options(String ending) {
+    return "--set device.read" + ending + " --set device.write" + ending;
+  }
+
+  /// The volume that the smallest cluster on the fastest one needs. No rate is lower than before.
+  private static DeviceModel needed(ClusterSizing sizing, DeviceModel volume) {
+    long iops = Math.max(volume.readIops(), volume.writeIops());
+    long bytesPerSecond = Math.max(volume.readBytesPerSecond(), volume.writeBytesPerSecond());
+    DeviceModel fastest = withRates(volume, Math.max(iops, MAX_IOPS), Math.max(bytesPerSecond, MAX_BYTES_PER_SECOND));
+    Utilisation used = Collections.min(
+        sizing.on(fastest).smallest(), Comparator.comparingDouble(each -> each.perOperation().highest())).used();
+    return withRates(volume, rate(used, Limit.REQUESTS, iops, fastest.readIops()),
+        rate(used, Limit.BYTES, bytesPerSecond, fastest.readBytesPerSecond()));
+  }
+
+  private static long rate(Utilisation used, Limit limit, long present, long most) {
+    double needed = used.shares().getOrDefault(limit, 0.0) * most;
+    return needed <= present ? present : Math.min(most, BigDecimal.valueOf(needed).round(ROUNDED_UP).longValue());
+  }
+
+  private static DeviceModel withRates(DeviceModel volume, long iops, long bytesPerSecond) {
+    return new DeviceModel(volume.cost(), bytesPerSecond, bytesPerSecond, iops, iops, volume.latencyNanos(),
+        volume.writeLatencyNanos(), volume.syncNanos(), volume.burstNanos());
+  }
+}
