@@ -54,9 +54,7 @@ final class AnswerSentence {
     int upToThroughput = 0;
     for (Metric metric : metrics.stream().filter(each -> !measured(each).isEmpty()).toList()) {
       List<PairVerdict> verdicts = verdicts(metric);
-      if (kind == RunAnswer.Kind.SWEEP && !verdicts.isEmpty()) {
-        differences.add(alongSweep(metric, verdicts));
-      } else if (verdicts.stream().anyMatch(PairVerdict::isDecided)) {
+      if (verdicts.stream().anyMatch(PairVerdict::isDecided)) {
         differences.addAll(differences(metric, verdicts));
         upToThroughput = metric.equals(Metric.MAX_THROUGHPUT) ? differences.size() : upToThroughput;
       } else if (verdicts.isEmpty()) {
@@ -90,26 +88,7 @@ final class AnswerSentence {
   }
 
   private List<PairVerdict> verdicts(Metric metric) {
-    return kind == RunAnswer.Kind.SWEEP
-        ? steps(metric)
-        : measured(metric).stream().flatMap(own -> rivals.verdicts(metric, own).stream()).toList();
-  }
-
-  /// Each design at the last point against the first. Unordered points, and those of a single design, are first
-  /// sorted by their mean value.
-  private List<PairVerdict> steps(Metric metric) {
-    List<List<CellSummary>> points = new ArrayList<>(grouped(measured(metric), CellSummary::pointName).values());
-    if (points.size() > 2 && (rivals.isOfOneDesign() || !measured(metric).stream().allMatch(this::isAtNumber))) {
-      points.sort(Comparator.comparingDouble(point -> statistics(metric, point).getAverage()));
-    }
-    return points.size() < 2 ? List.of() : points.getLast().stream()
-        .flatMap(last -> points.getFirst().stream().filter(first -> first.design().equals(last.design()))
-            .map(first -> PairVerdict.of(metric, last, first)))
-        .toList();
-  }
-
-  private boolean isAtNumber(CellSummary summary) {
-    return summary.sweep().values().stream().allMatch(text -> text.matches("[0-9.]+"));
+    return measured(metric).stream().flatMap(own -> rivals.verdicts(metric, own).stream()).toList();
   }
 
   private List<String> differences(Metric metric, List<PairVerdict> verdicts) {
@@ -228,16 +207,6 @@ final class AnswerSentence {
         example.subject().pointName(), values(example));
   }
 
-  /// "With B instead of A, write amplification is lower for leveled (4.10 against 6.60)."
-  private String alongSweep(Metric metric, List<PairVerdict> verdicts) {
-    PairVerdict first = verdicts.getFirst();
-    return "with %s instead of %s, %s %s.".formatted(first.subject().pointName(), first.reference().pointName(),
-        noun(metric), outcomes(verdicts, some -> some.size() > MAX_LISTED
-            ? "for %d designs (%s for %s)".formatted(
-                some.size(), values(some.getFirst()), subject(some.getFirst()))
-            : "for " + list(some.stream().map(each -> subject(each) + " (" + values(each) + ")").toList())));
-  }
-
   private static String subject(PairVerdict verdict) {
     return Headlines.design(verdict.metric(), verdict.subject().design());
   }
@@ -282,7 +251,7 @@ final class AnswerSentence {
         : "with " + list(some.stream().map(CellSummary::pointName).toList());
   }
 
-  private String noun(Metric metric) {
+  String noun(Metric metric) {
     return bareNoun(metric) + OfferedRate.suffix(measured(metric), metric);
   }
 
@@ -315,13 +284,13 @@ final class AnswerSentence {
     return bareRange(metric, some) + unit(metric);
   }
 
-  private static String unit(Metric metric) {
+  static String unit(Metric metric) {
     String unit = metric.equals(Metric.FILE_READS) ? "file reads per get" : metric.unit();
     return unit.matches("×?") ? "" : " " + unit;
   }
 
   /// The lowest and the highest value without a unit, and an asterisk if a warning affects any.
-  private static String bareRange(Metric metric, List<CellSummary> some) {
+  static String bareRange(Metric metric, List<CellSummary> some) {
     DoubleSummaryStatistics all = statistics(metric, some);
     return Stream.of(all.getMin(), all.getMax()).map(Units::number).distinct().collect(Collectors.joining(" to "))
         + (some.stream().allMatch(each -> each.doubts(metric).isEmpty()) ? "" : "*");

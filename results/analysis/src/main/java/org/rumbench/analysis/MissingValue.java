@@ -26,23 +26,31 @@ public final class MissingValue {
     if (metric.isSpoiltIn(cell)) {
       return Optional.of("ran side by side");
     }
-    if (metric.isLatency() && cell.studyResults().containsKey("ladder")
-        && cell.phase(OfferedRate.phaseOf(metric)).isEmpty()) {
-      // A ladder skips the steps above one that was not sustained.
-      return cell.hasMark(MarkKind.OVERLOADED)
-          ? Optional.of("rate too high")
-          : Optional.of("backlog grows").filter(_ -> cell.hasMark(MarkKind.GROWING_BACKLOG));
+    if (isUnsustained(metric, summary)) {
+      boolean isOfBacklog = isSkipped(metric, cell) && !cell.hasMark(MarkKind.OVERLOADED);
+      return Optional.of(isOfBacklog ? "backlog grows" : "rate too high");
     }
     if (metric.isLatency()) {
-      return summary.warnings(metric).contains(MarkKind.OVERLOADED)
-          ? Optional.of("rate too high")
-          : ScarcePercentiles.reason(metric, cell);
+      return ScarcePercentiles.reason(metric, cell).filter(_ -> !isSkipped(metric, cell));
     }
     if (metric.family().has(Trait.PER_WRITE) && AgedStore.hasFewWrites(cell)) {
       return Optional.of("too few writes");
     }
     return Optional.of("not counted")
         .filter(_ -> isUncounted(metric, cell) || (cell.hasMark(MarkKind.OWN_COUNTERS) && !metric.isTimed()));
+  }
+
+  /// Whether it is a latency at a rate that the design did not sustain.
+  static boolean isUnsustained(Metric metric, CellSummary summary) {
+    Cell cell = summary.shown();
+    return metric.isLatency() && (isSkipped(metric, cell)
+        ? cell.hasMark(MarkKind.OVERLOADED) || cell.hasMark(MarkKind.GROWING_BACKLOG)
+        : summary.warnings(metric).contains(MarkKind.OVERLOADED));
+  }
+
+  /// A ladder skips the steps above one that was not sustained.
+  private static boolean isSkipped(Metric latency, Cell cell) {
+    return cell.studyResults().containsKey("ladder") && cell.phase(OfferedRate.phaseOf(latency)).isEmpty();
   }
 
   /// Whether it is a cost that the cell's engine has hidden from the ledger.

@@ -194,7 +194,8 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
       return "an external engine's peak omits preallocated space";
     }
     String phase = OfferedRate.phaseOf(metric);
-    if (needsCommonRate && metric.isLatency() && OfferedRate.common(List.of(subject, reference), phase).isEmpty()) {
+    if (needsCommonRate && metric.isLatency() && !SweptKeys.differInRate(subject, reference)
+        && OfferedRate.common(List.of(subject, reference), phase).isEmpty()) {
       return UNEQUAL_RATES;
     }
     boolean isDisturbed = both().anyMatch(each -> each.warnings(metric).contains(MarkKind.DISTURBED));

@@ -28,7 +28,7 @@ public record PairVerdict(
     Metric metric, CellSummary subject, CellSummary reference, double ratio, @Nullable RatioInterval interval,
     Basis basis, double margin, Outcome outcome, List<MarkKind> warnings, String obstacle) {
   /// An undecided pair that is further apart, and has no interval, counts as not compared.
-  private static final double MAX_CLOSE_RATIO = 1.15;
+  static final double MAX_CLOSE_RATIO = 1.15;
 
   /// What is known of the subject's value.
   public enum Outcome {

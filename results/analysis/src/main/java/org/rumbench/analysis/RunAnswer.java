@@ -24,9 +24,9 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.VariantCells;
 
 /// The answer to an experiment's question: a few sentences, a table, and what its chart shows. It follows the
-/// experiment's `answer`, else its checks, else its leading study, else its shape.
+/// sweep, else the experiment's `answer`, else its checks, else its leading study, else its shape.
 ///
-/// @param sentence   up to three sentences; empty if nothing was measured
+/// @param sentence   up to three sentences, or more for a sweep; empty if nothing was measured
 /// @param details    the rest of a study's finding, the tally of goals, and the replaced repeats; may be empty
 /// @param table      without columns if checks, or a study without metrics, give the answer
 /// @param warnings   what casts doubt on it
@@ -44,6 +44,8 @@ public record RunAnswer(
       "client threads write one at a time, so RocksDB's write groups and concurrent inserts are not used";
 
   private static final int MOST_METRICS = 2;
+  /// The studies of frontiers answer for this sweep themselves.
+  private static final String SPACE_STEP = "space.step";
   /// The columns of the table, unless the experiment names metrics: amplifications, throughput, tails and memory.
   private static final List<Metric> OVERVIEW = List.of(Metric.ENGINE_WRITE, Metric.FILE_READS, Metric.ENGINE_SPACE_MEAN,
       Metric.MAX_THROUGHPUT, Metric.WRITE_P99, Metric.READ_P99, Metric.MEMORY_PER_KEY);
@@ -193,22 +195,15 @@ public record RunAnswer(
           Headlines.of(run), kind, null, null);
     }
     List<CheckRow> checks = CheckRow.of(run);
-    if (named.isEmpty() && !checks.isEmpty()) {
-      return ofChecks(checks);
-    }
     Optional<StudyView> study = studies.stream().filter(each -> each.isLead() && !each.finding().isEmpty()).findFirst();
-    if (named.isEmpty() && study.isPresent()) {
-      return ofStudy(run, study.get());
+    Optional<RunAnswer> own = (checks.isEmpty() ? study.map(each -> ofStudy(run, each)) : Optional.of(ofChecks(checks)))
+        .filter(_ -> named.isEmpty());
+    List<String> swept = sweptKeys(run, kind, own);
+    if (!swept.isEmpty()) {
+      return ofSweep(run, swept, kind, named, own.orElse(null));
     }
-    List<String> keys = run.experiment().sweepKeys();
-    boolean isSwept = named.isEmpty() && kind != Kind.BASELINE && !keys.isEmpty() && !keys.contains(Goal.POINT);
-    Optional<SweepAxis> axis = SweepAxis.of(run).filter(_ -> isSwept);
-    if (axis.isPresent() && !rivals.isOfOneDesign()) {
-      AnswerTable table = AnswerTable.of(run, columns(run), rivals);
-      List<Metric> curves = table.metrics();
-      return new RunAnswer(new SweepSentence(run, axis.get()).of(curves), "", table,
-          Stream.concat(warnings(run, curves, table), new RunWarnings(run, curves).ofShortPhases()).toList(),
-          curves, kind, null, null);
+    if (own.isPresent()) {
+      return own.get();
     }
     boolean isOverview = named.isEmpty() && kind == Kind.DESIGNS && summaries.stream()
         .filter(each -> !AgedStore.isAgeing(each.shown())).map(CellSummary::sweep).distinct().count() < 2;
@@ -230,13 +225,45 @@ public record RunAnswer(
         .filter(Set.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN)::contains)
         .flatMap(metric -> sentences.atFirstPoint(metric).stream()).collect(Collectors.joining(" ", means, ""));
     Stream<Warning> shortPhases = new RunWarnings(run, metrics).ofShortPhases();
-    // Names have no order, so the best designs at each come before what a step changes.
-    String leaders = isSwept && kind == Kind.SWEEP && !rivals.isOfOneDesign()
-        ? new AnswerSentence(run, Kind.DESIGNS).of(stated) + " "
-        : "";
-    return new RunAnswer((leaders + sentence).strip(), "", table,
+    return new RunAnswer(sentence.strip(), "", table,
         Stream.concat(warnings(run, isOverview ? stated : metrics, table), shortPhases).toList(),
-        isSwept ? table.metrics() : metrics, kind, null, null);
+        metrics, kind, null, null);
+  }
+
+  /// The keys along which the answer goes; none if the experiment asks something else about its own sweep. `own` is
+  /// the answer of its checks or its study.
+  private static List<String> sweptKeys(RunRecord run, Kind kind, Optional<RunAnswer> own) {
+    if (!SweptKeys.ofCommand(run).isEmpty()) {
+      return SweptKeys.ofCommand(run);
+    }
+    List<String> keys = SweptKeys.ofSweeps(run);
+    if (own.isPresent()) {
+      return own.get().study == null || keys.contains(SPACE_STEP) ? List.of() : keys;
+    }
+    if (kind == Kind.SWEEP) {
+      return keys.isEmpty() ? SweptKeys.varying(run) : keys;
+    }
+    String declared = Optional.ofNullable(run.experiment().answer()).map(AnswerSpec::compare).orElse("");
+    return declared.equals("designs") || declared.equals("baseline") ? List.of() : keys;
+  }
+
+  /// What the checks or the study say follows in the details, and a study keeps its table and its chart.
+  private static RunAnswer ofSweep(
+      RunRecord run, List<String> keys, Kind kind, List<Metric> named, @Nullable RunAnswer own) {
+    String details = own == null ? "" : (own.sentence + " " + own.details).strip();
+    SweepSentence sentence = new SweepSentence(run, keys);
+    if (own != null && !own.table.columns().isEmpty()) {
+      List<Metric> columns = own.table.metrics();
+      return new RunAnswer(sentence.of(columns, columns.subList(0, 1)), details, own.table, own.warnings, own.metrics,
+          own.comparison, own.chart, own.study);
+    }
+    AnswerTable table =
+        AnswerTable.of(run, Stream.concat(named.stream(), columns(run).stream()).toList(), new Rivals(run, kind));
+    List<Metric> metrics = named.isEmpty() ? table.metrics() : named;
+    List<Warning> warnings = Stream.of(warnings(run, metrics, table), new RunWarnings(run, metrics).ofShortPhases(),
+        Stream.ofNullable(own).flatMap(each -> each.warnings.stream())).flatMap(each -> each).toList();
+    return new RunAnswer(sentence.of(table.metrics(), named), details, table, warnings, metrics, kind,
+        own == null ? null : own.chart, own == null ? null : own.study);
   }
 
   private static Stream<Warning> warnings(RunRecord run, List<Metric> metrics, AnswerTable table) {

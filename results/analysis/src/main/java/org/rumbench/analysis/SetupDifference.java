@@ -49,6 +49,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
       Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "nodes.dir", "nodes.machines", "plugins.files",
           "plugins.path", "run.hangSeconds", "run.maxEvents", "run.repeats", "run.replaceSeconds", "driverCost",
           "points", "whatIf", "workload.sharp", "jvm.minHeapMiB", "jvm.shared", CheckRow.ABSENT_DESIGNS,
+          SweptKeys.OF_COMMAND,
           "workload.zeroValues", "workload.trace", "workload.traceFile"); // A trace is identified by its digest.
 
   /// Settings that only ask for a method. The cells show what ran.

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.rumbench.result.Goal;
@@ -83,15 +82,5 @@ public record SweepAxis(String key, String unit, NavigableMap<Double, String> va
     return position == Math.rint(position)
         ? String.format(Locale.ROOT, "%,.0f", position)
         : BigDecimal.valueOf(position).round(new MathContext(3)).stripTrailingZeros().toPlainString();
-  }
-
-  /// A position with its unit.
-  String words(double position) {
-    return (label(position) + " " + unit).strip();
-  }
-
-  /// Where a design lies.
-  double at(CellSummary summary) {
-    return at(Objects.requireNonNull(summary.sweep().get(key)));
   }
 }

@@ -57,7 +57,8 @@ public final class Units {
         : new BigDecimal(parts.group(1)).multiply(BigDecimal.valueOf(factor))
             .divide(BigDecimal.valueOf(factors.getOrDefault(wanted, 1L)), MathContext.DECIMAL128).doubleValue();
     if (!Double.isFinite(value)) {
-      throw new IllegalArgumentException("'" + text + "' is not " + expected(unit));
+      throw new IllegalArgumentException("'" + text + "' is not " + expected(unit)
+          + (text.matches("[0-9]+,[0-9].*") ? "; write it without commas" : ""));
     }
     return value;
   }

@@ -48,9 +48,7 @@ class PointLabelsTest {
   @Test
   void aFindingHasNoKey() throws IOException {
     RunRecord run = run("workload.valueBytes", List.of("100", "4000"), Map.of("workload.valueBytes", "values of {} B"));
-    assertThat(RunAnswer.of(run, List.of()).sentence()).contains("bitcask is best at every point")
+    assertThat(RunAnswer.of(run, List.of()).sentence()).startsWith("With values of 100 and 4,000 B, ")
         .doesNotContain("valueBytes", "=");
-    assertThat(new AnswerSentence(run, RunAnswer.Kind.SWEEP).of(List.of(Metric.ENGINE_WRITE)))
-        .contains("With values of 4,000 B").doesNotContain("valueBytes", "=");
   }
 }

@@ -86,12 +86,13 @@ class RunFindingTest {
   void theSentenceIsAboutTheBaselineTheSweepOrWhatTheExperimentNames() throws IOException {
     List<String> designs = List.of("leveled", "tiered", "bitcask");
     String key = "workload.valueBytes";
-    assertThat(answer(designs, key, Map.of("leveled", "tiered"), null).sentence())
+    assertThat(answer(designs, key, Map.of("leveled", "tiered"), new AnswerSpec(List.of(), "baseline")).sentence())
         .startsWith("Against tiered, the write amplification of leveled is higher").doesNotContain("bitcask");
-    assertThat(answer(designs, key, Map.of(), null).sentence())
-        .startsWith("Write amplification: bitcask is best at every point.");
+    assertThat(answer(designs, key, Map.of("leveled", "tiered"), null).sentence())
+        .contains("Write amplification rises for all designs, most for tiered (")
+        .contains("The best at every point is bitcask in write amplification");
     assertThat(answer(List.of("leveled"), key, Map.of(), null).sentence())
-        .startsWith("With value bytes 4,000 instead of value bytes 100, write amplification is ");
+        .startsWith("With value bytes 100, 1,000 and 4,000, ").contains("Write amplification rises (");
     assertThat(answer(designs, Goal.POINT, Map.of(), null).sentence())
         .startsWith("Write amplification is lowest for bitcask with 100, 1000 and 4000; with 100, best first: ");
     RunAnswer named = answer(designs, key, Map.of("leveled", "tiered"), new AnswerSpec(List.of("max-throughput"), "designs"));

@@ -6,17 +6,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.result.Experiment;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
-/// The answer of a sweep names the best design along its axis, and a change only where the verdicts have one.
+/// The answer of a sweep names a change, of a metric or of the best design, only where the verdicts have one.
 class SweepSentenceTest {
   @TempDir private Path root;
 
@@ -25,58 +23,85 @@ class SweepSentenceTest {
         new RunFixture.Plan("r", 7, List.of("leveled", "bitcask"), key, List.of(values), 1, 2, 50, "", "")).record();
   }
 
-  /// Bitcask's space is 1.5 at every point, and that of `leveled` as given.
-  private String sentence(double small, double medium, double large) throws IOException {
-    Map<String, Double> leveled = Map.of("100", small, "1kB", medium, "10000", large);
-    RunRecord run = ChangedRuns.cells(run("value-bytes", "10000", "100", "1kB"), cell -> {
-      double space = cell.design().equals("bitcask")
-          ? 1.5
-          : Objects.requireNonNull(leveled.get(cell.sweep().get("value-bytes")));
+  /// The mean space of a run in which that of Bitcask is 1.5 at every point, and that of `leveled` as given by value.
+  private RunRecord spaces(String key, List<String> values, double... leveled) throws IOException {
+    return ChangedRuns.cells(run(key, values.reversed().toArray(String[]::new)), cell -> {
+      double space = cell.design().equals("bitcask") ? 1.5 : leveled[values.indexOf(cell.sweep().get(key))];
       return ChangedRuns.steadySpace(cell, space, space - 0.01, space + 0.01);
     });
-    return new SweepSentence(run, SweepAxis.of(run).orElseThrow()).of(List.of(Metric.ENGINE_SPACE_MEAN));
+  }
+
+  private static String sentence(RunRecord run) {
+    return new SweepSentence(run, SweptKeys.varying(run)).of(List.of(Metric.ENGINE_SPACE_MEAN), List.of());
+  }
+
+  private String sentence(double... leveled) throws IOException {
+    return sentence(spaces("value-bytes", List.of("100", "1kB", "10000"), leveled));
   }
 
   @Test
-  void namesWhereTheBestDesignChanges() throws IOException {
-    assertThat(sentence(1.1, 2, 3)).endsWith(
-        ": the best design changes between 100 and 1,000 B (leveled at 100 B; bitcask at 1,000 to 10,000 B).");
+  void theChangeOfAMetricComesBeforeThatOfTheBestDesign() throws IOException {
+    assertThat(sentence(1.1, 2.2, 3.3)).isEqualTo("With value-bytes 100, 1kB and 10,000, mean space amplification rises"
+        + " for leveled (1.10, 2.20 and 3.30). The best design in mean space amplification changes: leveled with"
+        + " value-bytes 100; bitcask with value-bytes 1kB and 10,000.");
+  }
+
+  @Test
+  void whatStaysTheSameComesLast() throws IOException {
+    assertThat(sentence(1.1, 1.1, 1.1)).isEqualTo("With value-bytes 100, 1kB and 10,000, no change is shown."
+        + " The best at every point is leveled in mean space amplification;"
+        + " there is no significant change in mean space amplification.");
+  }
+
+  @Test
+  void aCurveMayTurn() throws IOException {
+    assertThat(sentence(2.2, 3.3, 1.8)).contains("rises and then falls for leveled (2.20, 3.30 and 1.80)");
+  }
+
+  @Test
+  void aLongCurveHasItsEndsAndItsTurn() throws IOException {
+    List<String> values = List.of("1", "2", "4", "8", "16");
+
+    assertThat(sentence(spaces("threads", values, 4.4, 3.3, 3.3, 2.2, 2.2)))
+        .startsWith("With threads 1 to 16, mean space amplification falls for leveled (from 4.40 to 2.20).");
+    assertThat(sentence(spaces("nodes", values, 4.4, 3.3, 2.2, 3.3, 3.8)))
+        .contains("falls and then rises for leveled (4.40 with nodes 1, 2.20 with nodes 4 and 3.80 with nodes 16)");
+  }
+
+  @Test
+  void namesHaveNoDirection() throws IOException {
+    assertThat(sentence(spaces("workload", List.of("c", "b", "a"), 4.4, 3.3, 2.2)))
+        .startsWith("With YCSB A, YCSB B and YCSB C, ")
+        .contains("mean space amplification differs for leveled (2.20, 3.30 and 4.40).");
   }
 
   @Test
   void anOlderRecordWithAnInterruptedCellClaimsNothingOfEveryPoint() throws IOException {
-    RunRecord run = ChangedRuns.cells(run("value-bytes", "100", "1000", "10000"), cell -> {
-      double space = cell.design().equals("bitcask") ? 1.5 : 1.1;
-      return cell.sweep().containsValue("10000")
-          ? cell.withMarks(List.of(new Mark(MarkKind.PARTIAL, "interrupted")))
-          : ChangedRuns.steadySpace(cell, space, space - 0.01, space + 0.01);
-    });
+    List<Mark> interrupted = List.of(new Mark(MarkKind.PARTIAL, "interrupted"));
+    RunRecord run = ChangedRuns.cells(spaces("value-bytes", List.of("100", "1000", "10000"), 1.1, 1.1, 1.1),
+        cell -> cell.sweep().containsValue("10000") ? cell.withMarks(interrupted) : cell);
 
-    assertThat(new SweepSentence(run, SweepAxis.of(run).orElseThrow()).of(List.of(Metric.ENGINE_SPACE_MEAN)))
-        .contains("leveled is best at 100 to 1,000 B").doesNotContain("every point");
+    assertThat(sentence(run)).doesNotContain("every point");
   }
 
   @Test
   void aTieLiesWithinTheChange() throws IOException {
-    assertThat(sentence(1.1, 1.5, 3))
-        .contains("no significant difference at 1,000 B", "changes between 100 and 10,000 B");
+    assertThat(sentence(1.1, 1.5, 3)).contains("changes: leveled with value-bytes 100; no significant difference with"
+        + " value-bytes 1kB; bitcask with value-bytes 10,000.");
   }
 
   @Test
   void aTieAloneIsNoChange() throws IOException {
-    assertThat(sentence(1.1, 1.1, 1.5))
-        .endsWith(": leveled is best at 100 to 1,000 B; no significant difference at 10,000 B.");
+    assertThat(sentence(1.1, 1.1, 1.5)).doesNotContain("best");
   }
 
   @Test
-  void namesAreAnsweredByTheDesignsAtEach() throws IOException {
-    RunRecord run = run("workload", "a", "b");
-    Experiment own = run.experiment();
-    RunRecord ofWrites = new RunRecord(1, run.id(), run.provenance(), new Experiment(own.name(), "", "", own.designs(),
-        own.sweepKeys(), 1, null, null, List.of("engine-write"), null, ""), run.floor(), run.cells(), "");
+  void aTimingWithoutRepeatsOnlyAppearsToChange() throws IOException {
+    RunRecord run = ChangedRuns.cells(run("threads", "1", "4"),
+        cell -> ChangedRuns.tail(cell, cell.sweep().containsValue("1") ? 1_500_000 : 4_500_000));
 
-    assertThat(RunAnswer.of(ofWrites, List.of()).sentence())
-        .contains("is lowest for bitcask with YCSB A and YCSB B", "With YCSB B instead of YCSB A");
+    assertThat(new SweepSentence(run, List.of("threads")).of(List.of(Metric.READ_P99), List.of()))
+        .contains("appears to rise for leveled (1.50 and 4.50 ms)").contains("it takes 5 repeats");
   }
 
   @Test

@@ -62,6 +62,7 @@ public final class RumbenchCommand implements Runnable {
   static CommandLine commandLine() {
     CommandLine root = new CommandLine(new RumbenchCommand());
     CommandHelp.addTo(root);
+    QuantityOptions.addTo(root);
     return root;
   }
 

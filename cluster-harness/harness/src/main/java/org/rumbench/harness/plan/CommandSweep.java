@@ -11,14 +11,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.SweptKeys;
+import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Provenance;
 
-/// The sweeps of the command line. Each combination is planned as the single run with those options, and the plans
-/// become the points of one. Its experiment has the sweeps beside those of its file.
+/// The sweeps of the command line. Each combination is planned as the single run with those options, under the rules
+/// that hold [AcrossPoints], and the plans become the points of one. Its experiment has the sweeps beside those of its
+/// file.
 public final class CommandSweep {
   /// A sweep travels among the `--set` arguments, so that a run stores it with them: this prefix and its name, to its
   /// values.
@@ -26,18 +30,30 @@ public final class CommandSweep {
 
   /// Starts the origin of each value.
   static final String OPTION = "--sweep ";
+  /// Among the `--set` arguments of a rerun whose release sized each point without regard to the others.
+  static final Map.Entry<String, String> SEPARATELY = Map.entry(PREFIX + "separately", "true");
   private static final int MAX_POINTS = 100;
 
+  /// Makes the planner of one combination, from its `--set` arguments and the origins of those that are swept.
+  interface Planners {
+    Planner of(Map<String, String> arguments, Map<String, String> swept, AcrossPoints across);
+  }
+
   private final ExperimentFile experiment;
+  private final List<EngineFactory> installed;
+  private final boolean isSeparate;
   private final Map<String, String> fixed = new TreeMap<>();
   private final SortedMap<String, List<Assignment>> sweeps = new TreeMap<>();
 
   /// `experiment` may be that of an earlier plan with these sweeps.
-  CommandSweep(ExperimentFile experiment, Map<String, String> given) {
+  CommandSweep(ExperimentFile experiment, Map<String, String> given, List<EngineFactory> installed) {
     SortedMap<String, List<Assignment>> own = new TreeMap<>(experiment.sweep());
     own.values().removeIf(CommandSweep::isOfCommand);
     this.experiment = experiment.withSweep(own);
-    given.forEach((key, text) -> {
+    this.installed = installed;
+    Map<String, String> arguments = new TreeMap<>(given);
+    this.isSeparate = arguments.remove(SEPARATELY.getKey(), SEPARATELY.getValue());
+    arguments.forEach((key, text) -> {
       if (key.startsWith(PREFIX)) {
         String name = key.substring(PREFIX.length());
         sweeps.put(name, values(name, text));
@@ -81,6 +97,8 @@ public final class CommandSweep {
     List<String> texts = Planner.names(text);
     UserException.require(texts.size() > 1 && !texts.contains(""),
         OPTION + name + ": write two or more values, separated by commas, as in " + OPTION + "threads=1,4,16");
+    UserException.require(texts.stream().skip(1).noneMatch(value -> value.matches("0[0-9]+ ?[a-zA-Z%/]*")),
+        OPTION + name + "=" + text + ": commas separate the values, so write each number without commas");
     UserException.require(!name.matches("rate|memory|threads|data") || texts.stream().noneMatch(Key::isOff),
         OPTION + name + ": 0 leaves the choice to the run, so it is no point of a curve; leave it out");
     UserException.require(!experiment.sweep().containsKey(name),
@@ -99,16 +117,24 @@ public final class CommandSweep {
     return experiment;
   }
 
-  /// `single` plans one run, from its `--set` arguments and the origins of those that are swept.
-  ExperimentPlan plan(BiFunction<Map<String, String>, Map<String, String>, ExperimentPlan> single) {
+  ExperimentPlan plan(Planners planners) {
     double count = sweeps.values().stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b);
     UserException.require(count <= MAX_POINTS,
         OPTION + "has more than " + MAX_POINTS + " points; shorten it, or write it in an experiment file");
+    AcrossPoints shared = new AcrossPoints(withSweeps(experiment));
+    return isSeparate ? expand(planners, shared) : shared.settle(() -> expand(planners, shared), installed);
+  }
+
+  private ExperimentPlan expand(Planners planners, AcrossPoints shared) {
     Map<SortedMap<String, String>, ExperimentPlan> plans = new LinkedHashMap<>();
     Map<List<Configuration>, SortedMap<String, String>> bySettings = new HashMap<>();
-    for (List<Assignment> point : Planner.combinations(sweeps.values())) {
+    List<List<Assignment>> points = Planner.combinations(sweeps.values());
+    for (List<Assignment> point : points) {
       SortedMap<String, String> label = Assignment.texts(point);
-      ExperimentPlan plan = planPoint(point, single);
+      int place = plans.size();
+      ExperimentPlan plan = planPoint(point, (given, origins) -> isSeparate
+          ? planAlone(planners, given, origins)
+          : planners.of(given, origins, shared).expand(own -> own * points.size() + place));
       SortedMap<String, String> equal =
           bySettings.put(plan.cells().stream().map(PlannedCell::configuration).toList(), label);
       if (equal != null) {
@@ -117,6 +143,12 @@ public final class CommandSweep {
       plans.put(label, plan);
     }
     return merged(plans);
+  }
+
+  private ExperimentPlan planAlone(Planners planners, Map<String, String> given, Map<String, String> origins) {
+    AcrossPoints own = new AcrossPoints(experiment);
+    Planner planner = planners.of(given, origins, own);
+    return own.settle(() -> planner.expand(IntUnaryOperator.identity()), installed);
   }
 
   private ExperimentPlan planPoint(
@@ -159,7 +191,9 @@ public final class CommandSweep {
         OPTION + "makes more than " + Planner.MAX_CELLS + " cells; shorten it, or lower the repeats");
     UserException.require(cells.stream().noneMatch(PlannedCell::isVariant),
         OPTION + "and --what-if each vary the designs; leave one out");
-    cells.sort(Comparator.comparingInt(PlannedCell::repeat));
+    List<SortedMap<String, String>> ownPoints = cells.stream().map(this::ownPoint).distinct().toList();
+    cells.sort(Comparator.comparingInt(PlannedCell::repeat)
+        .thenComparingInt(cell -> isSeparate ? 0 : ownPoints.indexOf(ownPoint(cell))));
     ExperimentPlan first = plans.values().iterator().next();
     List<String> designs = plans.values().stream().flatMap(plan -> plan.designs().stream()).distinct().toList();
     Stream<String> notices = pointsByNotice.entrySet().stream().map(each ->
@@ -167,23 +201,35 @@ public final class CommandSweep {
             + each.getKey());
     Optional<String> sizeNotice = DataSize.sweepNotice(
         plans.values().stream().map(plan -> ExperimentPlan.workload(plan.base())).toList(), sweeps.keySet());
-    SortedMap<String, List<Assignment>> all = new TreeMap<>(experiment.sweep());
-    all.putAll(sweeps);
-    Map<String, String> largestJvm = Stream.of(JvmMemory.HEAP, JvmMemory.DIRECT).collect(Collectors.toMap(key -> key,
-        key -> Long.toString(plans.values().stream().mapToLong(plan -> plan.base().longOf(key)).max().orElseThrow())));
-    return new ExperimentPlan(first.experiment().withSweep(all), first.base().with(largestJvm), designs, first.phases(),
-        List.copyOf(cells),
-        Stream.of(notices, idleDesigns(designs), sizeNotice.stream()).flatMap(each -> each).toList(), reasons);
+    Map<String, String> recorded = new TreeMap<>(Map.of(SweptKeys.OF_COMMAND, String.join(",", sweeps.keySet())));
+    for (String key : List.of(JvmMemory.HEAP, JvmMemory.DIRECT)) {
+      long largestMib = plans.values().stream().mapToLong(plan -> plan.base().longOf(key)).max().orElseThrow();
+      recorded.put(key, Long.toString(largestMib));
+    }
+    ExperimentFile whole = withSweeps(first.experiment());
+    return new ExperimentPlan(whole, first.base().with(recorded), designs, first.phases(), List.copyOf(cells),
+        Stream.of(notices, idleNotices(whole, cells), sizeNotice.stream()).flatMap(each -> each).distinct().toList(),
+        reasons);
   }
 
-  private Stream<String> idleDesigns(List<String> designs) {
-    return sweeps.keySet().stream()
-        .filter(key -> key.startsWith(Settings.ENGINE_PREFIX))
-        .flatMap(key -> designs.stream()
-            .filter(design -> Engines.named(design, fixed).options().stream().map(option -> "." + option.name())
-                .noneMatch(option -> key.equals(Settings.ENGINE_PREFIX + design + option)
-                    || key.equals(Settings.ENGINE_PREFIX + "*" + option)))
-            .map(design -> EqualTerms.idleNotice(key, design)));
+  private ExperimentFile withSweeps(ExperimentFile file) {
+    SortedMap<String, List<Assignment>> all = new TreeMap<>(file.sweep());
+    all.putAll(sweeps);
+    return file.withSweep(all);
+  }
+
+  /// The label of a cell without these sweeps.
+  private SortedMap<String, String> ownPoint(PlannedCell cell) {
+    SortedMap<String, String> label = new TreeMap<>(cell.sweep());
+    label.keySet().removeAll(sweeps.keySet());
+    return label;
+  }
+
+  private Stream<String> idleNotices(ExperimentFile whole, List<PlannedCell> cells) {
+    return Engines.withLibraries(installed, cells.getFirst().configuration().texts()).stream()
+        .flatMap(design -> EqualTerms.idleNotices(whole, design, cells.stream()
+            .filter(cell -> cell.repeat() == 1 && cell.design().equals(design.name()))
+            .collect(Collectors.toMap(PlannedCell::sweep, PlannedCell::configuration))));
   }
 
   private static SortedMap<String, String> joined(SortedMap<String, String> own, SortedMap<String, String> swept) {

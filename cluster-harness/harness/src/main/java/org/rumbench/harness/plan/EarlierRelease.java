@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.SweptKeys;
 
 /// The settings with which a rerun keeps what a record of an earlier release ran.
 ///
@@ -22,6 +23,10 @@ record EarlierRelease(Map<String, String> recorded) {
       set.put(MethodKeys.FORCED_FLUSHES.name(), "true"); // The only method of its release.
     }
     RunInputs.LATER_SWITCHES.stream().filter(this::lacks).forEach(key -> set.putIfAbsent(key.name(), "false"));
+    if (set.keySet().stream().anyMatch(key -> key.startsWith(CommandSweep.PREFIX))
+        && !recorded.containsKey(SweptKeys.OF_COMMAND)) {
+      set.put(CommandSweep.SEPARATELY.getKey(), CommandSweep.SEPARATELY.getValue());
+    }
     if (lacks(Concurrency.THREADS)) {
       set.put(Concurrency.KEY, "0"); // Its release ignored a workload's threadcount.
     }

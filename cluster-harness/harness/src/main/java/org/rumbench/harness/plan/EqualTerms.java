@@ -2,6 +2,7 @@ package org.rumbench.harness.plan;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -103,8 +104,9 @@ public final class EqualTerms {
     for (EngineFactory design : factories) {
       List<PlannedPoint> own = points.stream()
           .filter(point -> point.designs().contains(design.name()) && !point.configuration().target().isExternal()).toList();
-      experiment.sweep().keySet().stream().filter(key -> isIdle(experiment, key, design, own)).forEach(key ->
-          notices.add(idleNotice(key, design.name())));
+      Map<SortedMap<String, String>, Configuration> byLabel = new HashMap<>();
+      own.forEach(point -> byLabel.put(point.label(), point.configuration()));
+      idleNotices(experiment, design, byLabel).forEach(notices::add);
       if (experiment.sweep().isEmpty() && own.size() > 1
           && own.stream().map(point -> seenBy(design.name(), point)).distinct().count() == 1) {
         notices.add("the points change nothing for " + design.name() + ": they set none of its options");
@@ -122,8 +124,11 @@ public final class EqualTerms {
     return List.copyOf(notices);
   }
 
-  static String idleNotice(String sweptKey, String design) {
-    return "the sweep of " + sweptKey + " changes nothing for " + design + ": it sets none of its options";
+  /// Names the sweeps that do not reach a design. `points` has its settings by label.
+  static Stream<String> idleNotices(
+      ExperimentFile experiment, EngineFactory design, Map<SortedMap<String, String>, Configuration> points) {
+    return experiment.sweep().keySet().stream().filter(key -> isIdle(experiment, key, design, points))
+        .map(key -> "the sweep of " + key + " changes nothing for " + design.name() + ": it sets none of its options");
   }
 
   /// A point's settings without the options of other designs.
@@ -135,20 +140,21 @@ public final class EqualTerms {
 
   /// Whether a sweep of engine options gives a design the same options at all its values.
   private static boolean isIdle(
-      ExperimentFile experiment, String key, EngineFactory design, List<PlannedPoint> points) {
+      ExperimentFile experiment, String key, EngineFactory design,
+      Map<SortedMap<String, String>, Configuration> points) {
     if (!experiment.expanded(Map.of(key, "")).keySet().stream().allMatch(set -> set.startsWith(Settings.ENGINE_PREFIX))) {
       return false;
     }
     Set<Object> otherLabels = new HashSet<>();
     Set<Object> variants = new HashSet<>();
-    for (PlannedPoint point : points) {
-      Map<String, String> others = new TreeMap<>(point.label());
+    points.forEach((label, settings) -> {
+      Map<String, String> others = new TreeMap<>(label);
       others.remove(key);
       otherLabels.add(others);
-      Map<String, String> options = new TreeMap<>(optionsOf(design.name(), point.configuration()));
+      Map<String, String> options = new TreeMap<>(optionsOf(design.name(), settings));
       options.keySet().removeAll(design.unusedOptions(new EngineOptions(new TreeMap<>(options))));
       variants.add(List.of(others, options));
-    }
+    });
     return variants.size() == otherLabels.size() && variants.size() < points.size();
   }
 

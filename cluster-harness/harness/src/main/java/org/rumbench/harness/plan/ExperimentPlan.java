@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
@@ -45,24 +46,26 @@ public record ExperimentPlan(
       ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories,
       Function<String, WorkloadFiles.Content> reader) {
     try {
-      CommandSweep sweep = new CommandSweep(experiment, given);
-      return sweep.isEmpty()
-          ? single(experiment, given, Map.of(), factories, reader)
-          : sweep.plan((point, swept) -> single(sweep.experiment(), point, swept, factories, reader));
+      ExperimentPlan plan = planned(experiment, given, factories, reader, Optional.empty());
+      ExperimentFile rebased = OwnBaseline.of(plan, factories).orElse(experiment);
+      Optional<String> own = OwnBaseline.onlyDesign(plan, factories).filter(_ -> !given.containsKey("engines"));
+      return rebased.equals(experiment) && own.isEmpty() ? plan : planned(rebased, given, factories, reader, own);
     } catch (UserException e) {
       throw e.onOneLine();
     }
   }
 
-  private static ExperimentPlan single(
-      ExperimentFile experiment, Map<String, String> given, Map<String, String> swept, List<EngineFactory> factories,
-      Function<String, WorkloadFiles.Content> reader) {
-    ExperimentPlan plan = new Planner(experiment, given, swept, factories, reader, Optional.empty()).plan();
-    ExperimentFile rebased = OwnBaseline.of(plan, factories).orElse(experiment);
-    Optional<String> own = OwnBaseline.onlyDesign(plan, factories).filter(_ -> !given.containsKey("engines"));
-    return rebased.equals(experiment) && own.isEmpty()
-        ? plan
-        : new Planner(rebased, given, swept, factories, reader, own).plan();
+  private static ExperimentPlan planned(
+      ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories,
+      Function<String, WorkloadFiles.Content> reader, Optional<String> onlyDesign) {
+    CommandSweep sweep = new CommandSweep(experiment, given, factories);
+    if (!sweep.isEmpty()) {
+      return sweep.plan((point, swept, across) ->
+          new Planner(sweep.experiment(), point, swept, factories, reader, onlyDesign, across));
+    }
+    AcrossPoints across = new AcrossPoints(experiment);
+    Planner planner = new Planner(experiment, given, Map.of(), factories, reader, onlyDesign, across);
+    return across.settle(() -> planner.expand(IntUnaryOperator.identity()), factories);
   }
 
   /// The experiment's goals, without those that need a point that does not run.

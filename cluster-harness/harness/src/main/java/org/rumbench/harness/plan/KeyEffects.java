@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
@@ -75,7 +77,8 @@ final class KeyEffects {
     }
     reasons.keySet().removeAll(effective);
     points.stream().flatMap(point -> point.assignments().stream()).filter(each -> sweptOrigins.contains(each.origin()))
-        .distinct().forEach(swept -> checkSwept(swept, catalogue, reasons));
+        .distinct().collect(Collectors.groupingBy(Assignment::origin, TreeMap::new, Collectors.toList()))
+        .values().forEach(implied -> checkSwept(implied, catalogue, reasons));
     Map<String, Set<String>> keys = new LinkedHashMap<>();
     Set<String> partly = new LinkedHashSet<>();
     reasons.forEach((each, reason) -> {
@@ -93,15 +96,19 @@ final class KeyEffects {
     return List.copyOf(notices);
   }
 
-  /// Refuses a value of a [CommandSweep] that has no effect, or that takes the effect from another option.
-  private static void checkSwept(Assignment swept, Settings catalogue, Map<Assignment, String> ineffective) {
-    UserException.require(catalogue.key(swept.key()).filter(key -> key.perRunAdvice != null).isEmpty(),
-        swept.origin() + ": " + swept.key() + " cannot vary within a run; leave it out");
-    UserException.require(!ineffective.containsKey(swept),
-        swept.origin() + ": " + swept.key() + " would have no effect: " + ineffective.get(swept));
-    for (Assignment other : ineffective.keySet()) {
-      UserException.require(other.layer() != Layer.COMMAND_LINE || !sets(swept, settingOf(other)),
-          swept.origin() + ": another option sets " + other.key() + "; leave one out");
+  /// Refuses a value of a [CommandSweep] if none of the settings that it implies has an effect, or if one takes the
+  /// effect from another option.
+  private static void checkSwept(List<Assignment> implied, Settings catalogue, Map<Assignment, String> ineffective) {
+    for (Assignment swept : implied) {
+      UserException.require(catalogue.key(swept.key()).filter(key -> key.perRunAdvice != null).isEmpty(),
+          swept.origin() + ": " + swept.key() + " cannot vary within a run; leave it out");
+      UserException.require(!ineffective.keySet().containsAll(implied),
+          swept.origin() + ": " + swept.key() + " would have no effect: " + ineffective.get(swept));
+      for (Assignment other : ineffective.keySet()) {
+        UserException.require(
+            other.layer() != Layer.COMMAND_LINE || implied.contains(other) || !sets(swept, settingOf(other)),
+            swept.origin() + ": another option sets " + other.key() + "; leave one out");
+      }
     }
   }
 

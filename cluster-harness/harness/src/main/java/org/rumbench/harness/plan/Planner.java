@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,6 +44,7 @@ final class Planner {
   private final Precedence precedence;
   private final PointChecks checks;
   private final Stages stages;
+  private final KeyMemory keyMemory;
   private final List<String> absentDesigns;
   private final List<Assignment> inFile;
   private final List<Assignment> given;
@@ -56,7 +57,8 @@ final class Planner {
   /// of the experiment.
   Planner(
       ExperimentFile experiment, Map<String, String> arguments, Map<String, String> swept,
-      List<EngineFactory> installed, Function<String, WorkloadFiles.Content> reader, Optional<String> onlyDesign) {
+      List<EngineFactory> installed, Function<String, WorkloadFiles.Content> reader, Optional<String> onlyDesign,
+      AcrossPoints across) {
     this.experiment = experiment;
     this.sweptOrigins = Set.copyOf(swept.values());
     this.onlyDesign = onlyDesign;
@@ -64,7 +66,8 @@ final class Planner {
     this.settings = Settings.of(factories, experiment.phases());
     this.precedence = new Precedence(settings, new WorkloadSettings(reader));
     this.checks = new PointChecks(factories, experiment.against());
-    this.stages = new Stages(experiment, settings);
+    this.stages = new Stages(experiment, settings, across);
+    this.keyMemory = across.keyMemory();
     this.absentDesigns = experiment.optionalDesigns().stream()
         .filter(design -> factories.stream().noneMatch(factory -> factory.name().equals(design))).toList();
     this.typedLaunch = arguments.get(NodeHosts.LAUNCH);
@@ -90,23 +93,9 @@ final class Planner {
     return experiment.expanded(all);
   }
 
-  /// Points that fill their trees all get the size of the largest, because amplification grows with the data.
-  ExperimentPlan plan() {
-    ExperimentPlan first = expand();
-    ExperimentPlan plan = stages.keyMemory().hasRisen() ? expand() : first;
-    DoubleSummaryStatistics treeBytes = plan.defaults().cells().stream()
-        .filter(cell -> cell.repeat() == 1 && DataSize.FILL_TREE.in(cell.configuration()))
-        .map(PlannedCell::configuration).distinct()
-        .mapToDouble(each -> DataSize.treeBytes(each, factories(plan.designs())))
-        .summaryStatistics();
-    if (treeBytes.getMin() >= treeBytes.getMax()) {
-      return plan;
-    }
-    stages.setTreeBytes(treeBytes.getMax());
-    return expand();
-  }
-
-  private ExperimentPlan expand() {
+  /// The plan, as far as [AcrossPoints] knows the other points. `position` gives the place of a point among all those
+  /// of the run, by which its designs are rotated.
+  ExperimentPlan expand(IntUnaryOperator position) {
     List<Assignment> common = assignments(List.of());
     Configuration base = located(common, () -> {
       PointSettings merged = merged(common);
@@ -147,7 +136,7 @@ final class Planner {
       for (int index = 0; index < prepared.points().size(); index++) {
         PlannedPoint point = prepared.points().get(index);
         if (!base.text(Settings.POINTS).isBlank() || repeat <= maxRepeats(point)) {
-          for (PlannedCell cell : cells(point, repeat, index + repeat - 1)) {
+          for (PlannedCell cell : cells(point, repeat, position.applyAsInt(index) + repeat - 1)) {
             cells.add(cell);
             for (PlannedPoint variant : variants.of(cell)) {
               cells.addAll(cells(variant, repeat, 0));
@@ -177,7 +166,7 @@ final class Planner {
   /// Where a point runs otherwise than its input suggests.
   private Stream<String> inputNotices(PlannedPoint point) {
     Stream<Optional<String>> others = Stream.of(ReachedCompression.notice(point.workload()), ClusterSize.notice(point),
-        AutoMemory.keyNotice(point, stages.keyMemory()));
+        AutoMemory.keyNotice(point, keyMemory));
     return Stream.concat(TracePhases.notices(point).stream(), others.flatMap(Optional::stream));
   }
 

@@ -39,7 +39,11 @@ public enum RunOption {
       case DEVICE -> Map.of(DeviceSettings.KEY, text);
       case VALUE_BYTES -> WorkloadOptions.ofValueBytes(whole(text, number(text, "B")));
       case READS -> WorkloadOptions.ofReads(text);
-      case COMPRESSION -> WorkloadOptions.ofCompression(number(text, "×"));
+      case COMPRESSION -> {
+        UserException.require(!text.matches("[a-zA-Z].*"), "--compression: '" + text + "' is not the ratio by which "
+            + "values compress, such as 2; a codec is the setting engine.*.compression");
+        yield WorkloadOptions.ofCompression(number(text, "×"));
+      }
       case DATA -> {
         UserException.require(!text.matches("[1-9][0-9]{0,3}"),
             "--data " + text + " would be bytes; add a unit, such as " + text + "MB");

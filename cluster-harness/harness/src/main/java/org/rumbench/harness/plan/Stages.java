@@ -1,10 +1,8 @@
 package org.rumbench.harness.plan;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.plan.Assignment.Layer;
 
@@ -14,17 +12,13 @@ final class Stages {
   private final ExperimentFile experiment;
   private final Settings catalogue;
   private final TraceSettings traces;
-  private final boolean hasExternalPoint;
-  private final KeyMemory keyMemory = new KeyMemory();
-  private double treeBytes;
+  private final AcrossPoints across;
 
-  Stages(ExperimentFile experiment, Settings catalogue) {
+  Stages(ExperimentFile experiment, Settings catalogue, AcrossPoints across) {
     this.experiment = experiment;
     this.catalogue = catalogue;
     this.traces = new TraceSettings(experiment.path());
-    this.hasExternalPoint = Stream.concat(experiment.assignments().stream(), experiment.varied())
-        .flatMap(each -> Stream.ofNullable(experiment.expanded(Map.of(each.key(), each.text())).get(Settings.TARGET)))
-        .anyMatch(target -> TargetKind.of(target.strip().toLowerCase(Locale.ROOT)).isExternal());
+    this.across = across;
   }
 
   /// Derives the settings of a point, and returns those of the `listed` phases that run. `designs` are those of the
@@ -71,20 +65,20 @@ final class Stages {
   private void deriveSizeAndMemory(PointSettings point, List<PhasePlan> listed, List<EngineFactory> designs) {
     DataSize.deriveFromBytes(point);
     if (AutoMemory.choosesBudget(point) && !MemoryBudget.RATIO.isOn(point.current())) {
-      DataSize.deriveFromTrees(point, treeBytes, designs);
+      DataSize.deriveFromTrees(point, across.treeBytes(), designs);
     }
     AutoMemory.deriveDeepTree(point);
     if (AutoMemory.fitsKeys(point)) {
       // The keys include those that the cell inserts.
       PointSettings trial = point.copy();
       deriveWork(trial);
-      keyMemory.add(trial.current(), listed, designs);
+      across.keyMemory().add(trial.current(), listed, designs);
     }
-    AutoMemory.derive(point, keyMemory, designs);
+    AutoMemory.derive(point, across.keyMemory(), designs);
     ExternalEngines.derive(point, designs);
     SpaceLadders.derive(point, designs);
     MemoryBudget.deriveOptions(point, catalogue.designs());
-    DataSize.deriveFromTrees(point, treeBytes, designs);
+    DataSize.deriveFromTrees(point, across.treeBytes(), designs);
     DataSize.deriveFromBudget(point);
   }
 
@@ -93,7 +87,7 @@ final class Stages {
     UndecidedTimings.derive(point, experiment.phases());
     PhaseLength.derive(point, experiment.phases());
     PhaseWork.derive(point, experiment.phases());
-    MethodKeys.derive(point, point.current().target().isExternal() || hasExternalPoint);
+    MethodKeys.derive(point, point.current().target().isExternal() || across.hasExternalTarget());
   }
 
   /// A study's values for the phases may follow from those for its own settings.
@@ -124,15 +118,5 @@ final class Stages {
 
   boolean showsTimings(PointSettings point) {
     return experiment.showsTimings() && !UndecidedTimings.areSkipped(point.current());
-  }
-
-  /// From now on, `workload.fillTree` gives every point these live bytes per node.
-  void setTreeBytes(double nodeBytes) {
-    treeBytes = nodeBytes;
-  }
-
-  /// Knows the points that were derived so far.
-  KeyMemory keyMemory() {
-    return keyMemory;
   }
 }

@@ -15,6 +15,7 @@ import org.rumbench.analysis.RateBounds;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Floor;
+import org.rumbench.result.Goal;
 import org.rumbench.result.Phase;
 import org.rumbench.result.StudyResult;
 import org.rumbench.study.device.DeviceStudy;
@@ -81,15 +82,24 @@ final class DiskLadderView {
             RateBounds.HIGH, LadderStudy.SPACE, LoadInterval.LOW, LoadInterval.HIGH))));
     blocks.add(new StudyView.Note(LOAD_NOTE + LadderView.NOTE + LadderView.caveats(measured)));
     List<CellSummary> firstPoint =
-        measured.stream().filter(each -> each.sweep().equals(measured.getFirst().sweep())).toList();
-    String finding = values(firstPoint, LOAD, "op/s that fill the disk")
-        + (firstPoint.stream().anyMatch(each -> lowerLimit(each).isPresent() && shortfall(each).isEmpty())
+        measured.stream().filter(each -> namedPoint(each).equals(namedPoint(measured.getFirst()))).toList();
+    // The answer of a sweep has the loads, so only those that need a reason are repeated.
+    boolean isSwept = firstPoint.stream().map(CellSummary::sweep).distinct().count() > 1;
+    List<CellSummary> stated = !isSwept ? firstPoint
+        : firstPoint.stream().filter(each -> lowerLimit(each).isPresent() && shortfall(each).isEmpty()).toList();
+    String finding = (stated.isEmpty() ? "" : values(stated, LOAD, "op/s that fill the disk"))
+        + (stated.stream().anyMatch(each -> lowerLimit(each).isPresent() && shortfall(each).isEmpty())
             ? " A design that saturates before its disk cannot reach the load in the table." : "")
-        + shortfalls(measured.stream().filter(each -> !firstPoint.contains(each)).toList())
+        + shortfalls(measured.stream().filter(each -> !stated.contains(each)).toList())
         + LadderView.caveat(measured, "Measured at a short step, because the common one was too high",
             each -> loadOf(each).filter(load -> !load.step().phase().name().equals(Phase.RUN)).isPresent())
         + SlowReads.sentence(firstPoint) + scale(measured) + setUp(measured);
-    return new StudyView(LadderStudy.NAME, LadderView.TITLE, finding, true, blocks);
+    return new StudyView(LadderStudy.NAME, LadderView.TITLE,
+        finding.isBlank() ? LOAD_NOTE.strip() : finding.strip(), true, blocks);
+  }
+
+  private static String namedPoint(CellSummary summary) {
+    return summary.sweep().getOrDefault(Goal.POINT, "");
   }
 
   private static String limitedBy(CellSummary summary) {

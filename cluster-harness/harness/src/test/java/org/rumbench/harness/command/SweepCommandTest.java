@@ -23,6 +23,8 @@ import org.rumbench.harness.run.RunText;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /// `run --sweep` and the options that it names, through the command line.
 class SweepCommandTest {
@@ -65,6 +67,8 @@ class SweepCommandTest {
       --set engine.leveled.levelMultiplier=4,8              | write --sweep engine.leveled.levelMultiplier=4,8
       --set workload.ycsb.fieldlength=100,1000              | write --sweep workload.ycsb.fieldlength=100,1000
       --value-bytes 1,000                                   | without commas
+      --sweep value-bytes=512,1,024                         | write each number without commas
+      --sweep compression=none,lz4,zstd                     | a codec is the setting engine.*.compression
       --sweep memory=0,8                                    | no point of a curve
       --memory 64000000                                     | add a unit
       --memory 4MB                                          | not a whole number of MiB
@@ -73,6 +77,27 @@ class SweepCommandTest {
   void aMistakeGetsOneLine(String arguments, String message) {
     assertThat(output(2, "run " + EXPERIMENTS.resolve("tour.yaml") + " --plan " + arguments))
         .hasLineCount(1).contains(message);
+  }
+
+  @Test
+  void valuesOfThreeDigitsStayApart() {
+    assertThat(PlannedRun.of("tour", EXPERIMENTS, Map.of("sweep.value-bytes", "64,128,256")).plan().cells())
+        .extracting(cell -> cell.sweep().get("value-bytes")).containsOnly("64", "128", "256");
+  }
+
+  @Test
+  void noMessageNamesAJavaType() {
+    int checked = 0;
+    for (CommandLine command : RumbenchCommand.commandLine().getSubcommands().values()) {
+      for (OptionSpec option : command.getCommandSpec().options()) {
+        if (option.type().getSimpleName().matches("(?i)int(eger)?|long|double|float|short")) {
+          assertThat(output(2, command.getCommandName() + " " + option.longestName() + " 20,000k")).hasLineCount(1)
+              .contains("20,000k").doesNotContainPattern("\\b(int|long|double|float|short|java)\\b");
+          checked++;
+        }
+      }
+    }
+    assertThat(checked).isGreaterThan(20);
   }
 
   @Test

@@ -1,0 +1,97 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
+
+/// What the [PairVerdict]s between the points of a curve say of one metric.
+///
+/// @param points those of the curve that have a value which may be ranked
+/// @param pairs  each of them against the one before it, and against the lowest and the highest before it
+record CurveTrend(Metric metric, List<CellSummary> points, List<PairVerdict> pairs, boolean isOrdered) {
+  static CurveTrend of(Metric metric, List<CellSummary> curve, boolean isOrdered) {
+    List<CellSummary> points = curve.stream().filter(each -> Placing.isRanked(metric, each)).toList();
+    List<PairVerdict> pairs = new ArrayList<>();
+    IntToDoubleFunction value = index -> RunFinding.value(points.get(index), metric);
+    int lowest = 0;
+    int highest = 0;
+    for (int later = 1; later < points.size(); later++) {
+      for (int earlier : new TreeSet<>(List.of(lowest, highest, later - 1))) {
+        pairs.add(PairVerdict.of(metric, points.get(later), points.get(earlier)));
+      }
+      lowest = value.applyAsDouble(later) < value.applyAsDouble(lowest) ? later : lowest;
+      highest = value.applyAsDouble(later) > value.applyAsDouble(highest) ? later : highest;
+    }
+    return new CurveTrend(metric, points, pairs, isOrdered);
+  }
+
+  /// The decided pairs; without any, those that lie far apart and lack only repeats.
+  List<PairVerdict> changes() {
+    return pairs.stream().filter(isDecided() ? PairVerdict::isDecided : CurveTrend::isApparent).toList();
+  }
+
+  private static boolean isApparent(PairVerdict pair) {
+    return lacksRepeats(pair) && factor(pair) > PairVerdict.MAX_CLOSE_RATIO;
+  }
+
+  static boolean lacksRepeats(PairVerdict pair) {
+    return !pair.isCompared() && pair.obstacle().equals(PairEvidence.NEEDS_REPEATS);
+  }
+
+  boolean isDecided() {
+    return pairs.stream().anyMatch(PairVerdict::isDecided);
+  }
+
+  /// The larger value of the widest change over the smaller; 1 without a change.
+  double factor() {
+    return changes().stream().mapToDouble(CurveTrend::factor).max().orElse(1);
+  }
+
+  private static double factor(PairVerdict pair) {
+    return Math.max(pair.ratio(), 1 / pair.ratio());
+  }
+
+  /// Whether it has both rises and falls.
+  boolean turns() {
+    return changes().stream().map(CurveTrend::isRise).distinct().count() > 1;
+  }
+
+  private static boolean isRise(PairVerdict pair) {
+    return pair.ratio() > 1;
+  }
+
+  /// "rises", "falls and then rises", "appears to fall".
+  String verb() {
+    List<String> steps = isOrdered ? directions() : List.of("differ");
+    return isDecided()
+        ? steps.stream().map(step -> step + "s").collect(Collectors.joining(" and then "))
+        : "appears to " + String.join(" and then ", steps);
+  }
+
+  /// A curve that turns more than once only differs.
+  private List<String> directions() {
+    List<String> directions = new ArrayList<>();
+    CellSummary turn = points.getFirst();
+    for (PairVerdict pair : changes()) {
+      String direction = isRise(pair) ? "rise" : "fall";
+      boolean continues = !directions.isEmpty() && directions.getLast().equals(direction);
+      if (points.indexOf(pair.reference()) >= points.indexOf(turn) && !continues) {
+        directions.add(direction);
+        turn = pair.reference();
+      }
+    }
+    return directions.size() > 2 ? List.of("differ") : directions;
+  }
+
+  CellSummary lowest() {
+    return Collections.min(points, Comparator.comparingDouble(each -> RunFinding.value(each, metric)));
+  }
+
+  CellSummary highest() {
+    return Collections.max(points, Comparator.comparingDouble(each -> RunFinding.value(each, metric)));
+  }
+}

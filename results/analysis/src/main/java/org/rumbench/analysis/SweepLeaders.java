@@ -1,0 +1,94 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Which design is best in one metric along a sweep. It reads the verdicts of the table, and has no rule of its own.
+final class SweepLeaders {
+  /// The outcome at one point.
+  ///
+  /// @param leaders    the compared designs that no rival beats; none if no pair is decided
+  /// @param uncompared the designs without a verdict
+  private record Outcome(List<String> leaders, List<String> uncompared, boolean isCompared) {}
+
+  private final Metric metric;
+  private final SweepCurves sweep;
+  private final Rivals rivals;
+  /// By the words for the other keys, and then by position.
+  private final Map<String, SortedMap<Integer, Outcome>> curves = new LinkedHashMap<>();
+
+  SweepLeaders(Metric metric, SweepCurves sweep, Rivals rivals) {
+    this.metric = metric;
+    this.sweep = sweep;
+    this.rivals = rivals;
+    for (List<CellSummary> designs : AnswerSentence.grouped(rivals.measured(metric), CellSummary::pointName).values()) {
+      curves.computeIfAbsent(sweep.others(designs.getFirst()), _ -> new TreeMap<>())
+          .put(sweep.position(designs.getFirst()), outcome(designs));
+    }
+  }
+
+  private Outcome outcome(List<CellSummary> designs) {
+    Map<Boolean, List<CellSummary>> byCompared = designs.stream().collect(Collectors.partitioningBy(
+        each -> !List.of("", Placing.NOT_COMPARED).contains(rivals.placing(metric, each).words())));
+    List<CellSummary> compared = byCompared.getOrDefault(true, List.of());
+    List<CellSummary> unbeaten =
+        compared.stream().filter(each -> rivals.standing(metric, each) != AnswerTable.Standing.BEATEN).toList();
+    return new Outcome(unbeaten.size() == compared.size() ? List.of() : names(unbeaten),
+        compared.isEmpty() ? List.of() : names(byCompared.getOrDefault(false, List.of())), !compared.isEmpty());
+  }
+
+  private List<String> names(List<CellSummary> summaries) {
+    return summaries.stream().map(each -> Headlines.design(metric, each.design())).toList();
+  }
+
+  /// The design that is compared with all others, and alone is best, at every point.
+  Optional<String> steadyLeader() {
+    List<Outcome> outcomes = curves.values().stream().flatMap(curve -> curve.values().stream()).distinct().toList();
+    boolean isSteady = outcomes.size() == 1 && curves.values().stream().allMatch(curve -> curve.size() == sweep.size())
+        && outcomes.getFirst().uncompared.isEmpty() && outcomes.getFirst().leaders.size() == 1;
+    return isSteady ? Optional.of(outcomes.getFirst().leaders.getFirst()) : Optional.empty();
+  }
+
+  /// ": leveled with value-bytes 100; bitcask with value-bytes 1,000 and 10,000", for the first curve on which the best
+  /// design changes.
+  Optional<String> change() {
+    boolean areAlike = curves.values().stream().distinct().count() == 1;
+    return curves.entrySet().stream().filter(curve -> changes(curve.getValue().values())).findFirst()
+        .map(curve -> (areAlike ? "" : " with " + curve.getKey()) + ": " + places(curve.getValue()));
+  }
+
+  /// The best design has changed where all that led so far are beaten.
+  private static boolean changes(Collection<Outcome> outcomes) {
+    List<List<String>> unbeaten = outcomes.stream().filter(each -> !each.leaders.isEmpty())
+        .map(each -> Stream.concat(each.leaders.stream(), each.uncompared.stream()).toList()).toList();
+    return !unbeaten.isEmpty() && unbeaten.getFirst().stream()
+        .noneMatch(design -> unbeaten.stream().allMatch(others -> others.contains(design)));
+  }
+
+  private String places(SortedMap<Integer, Outcome> curve) {
+    Map<Outcome, List<Integer>> positions = new LinkedHashMap<>();
+    curve.forEach((position, outcome) -> positions.computeIfAbsent(outcome, _ -> new ArrayList<>()).add(position));
+    return positions.entrySet().stream()
+        .map(each -> words(each.getKey()) + " with " + sweep.words(each.getValue()) + remark(each.getKey()))
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String words(Outcome outcome) {
+    if (outcome.leaders.isEmpty()) {
+      return outcome.isCompared ? Placing.NO_DIFFERENCE : Placing.NOT_COMPARED;
+    }
+    return RunFinding.list(outcome.leaders);
+  }
+
+  private static String remark(Outcome outcome) {
+    return outcome.uncompared.isEmpty() ? "" : " (" + RunFinding.list(outcome.uncompared) + " not compared)";
+  }
+}
