@@ -18,8 +18,8 @@ public record TailCommand(Map<String, String> settings) {
   public static final String UPDATE = "workload.update";
   public static final String FIELD_COUNT = "workload.ycsb.fieldcount";
   public static final String FIELD_LENGTH = "workload.ycsb.fieldlength";
+  public static final String READS = "workload.ycsb.readproportion";
 
-  private static final String READS = "workload.ycsb.readproportion";
   private static final String UPDATES = "workload.ycsb.updateproportion";
   /// What is measured, as opposed to how much of it and by which method.
   private static final Pattern CONDITION = Pattern.compile(String.join("|",

@@ -68,6 +68,9 @@ public final class Units {
     if (NANOS.containsKey(unit)) {
       return "a duration such as 20ms (ns, us, ms, s, min, h, d)";
     }
+    if (unit.equals("op/s")) {
+      return "a number such as 20000";
+    }
     return isDurationOrSize(unit) ? "a size such as 2GiB (B, kB, MB, GB, TB, KiB, MiB, GiB, TiB)" : "a number";
   }
 

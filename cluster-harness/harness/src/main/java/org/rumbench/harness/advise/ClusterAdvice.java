@@ -16,6 +16,9 @@ import org.rumbench.harness.plan.SpaceLadders;
 
 /// Which design carries a [Service] on how many nodes, from the cost models alone.
 public final class ClusterAdvice {
+  /// The false positives of Bloom filters add a little to the one read of a miss.
+  private static final double MAX_READS_PER_MISS = 1.1;
+
   private final Question question;
   private final Service service;
   private final ClusterSizing sizing;
@@ -63,7 +66,8 @@ public final class ClusterAdvice {
 
   private String advice(Cluster advised) {
     String advice = "Advice: " + advised.design() + " on " + advised.size() + ".";
-    List<String> equal = sizing.equalToAdvised().stream().map(Cluster::design).toList();
+    List<String> equal =
+        sizing.equalToAdvised().stream().map(each -> each.design() + " (" + Units.number(each.nodes()) + ")").toList();
     if (!equal.isEmpty()) {
       advice += " Within the error of the forecast, " + AdviceText.list(equal) + (equal.size() == 1 ? " is" : " are")
           + " equal to it.";
@@ -73,7 +77,9 @@ public final class ClusterAdvice {
       merits.add("serves the highest load");
     }
     if (sizing.finalists().size() > 1) {
-      merits.add((merits.isEmpty() ? "" : "then ") + "needs the least disk space");
+      boolean isLeast =
+          sizing.finalists().stream().allMatch(each -> each.needs().diskBytes() >= advised.needs().diskBytes());
+      merits.add((merits.isEmpty() ? "" : "then ") + "needs " + (isLeast ? "" : "about ") + "the least disk space");
     }
     return merits.isEmpty() ? advice : advice + " Of the designs with that count, it " + AdviceText.list(merits) + ".";
   }
@@ -109,8 +115,10 @@ public final class ClusterAdvice {
     if (service.operationsPerSecond() > 0) {
       columns.put("op/s per node", each -> Units.number(each.requestsPerSecond()));
     }
-    if (question.workload().getShare() > 0) {
+    if (question.workload().getShare() > 0 && readsOneFileOnAMiss()) {
       columns.put("cache hits", ClusterAdvice::cacheHits);
+    } else if (question.workload().getShare() > 0) {
+      columns.put("reads/get", each -> Units.number(each.needs().fileReadsPerGet()));
     }
     question.device().ifPresent(
         _ -> columns.put("fills the disks at, op/s", each -> AdviceText.load(each.perOperation())));
@@ -120,9 +128,16 @@ public final class ClusterAdvice {
         + AdviceText.table(columns, sizing.fitting());
   }
 
-  /// The share of the gets that read no file, if no get reads more than one.
+  /// False if some gets ask for absent keys, or if a design probes several files.
+  private boolean readsOneFileOnAMiss() {
+    return question.workload().spec().absentShare() == 0
+        && sizing.fitting().stream().allMatch(each -> each.needs().fileReadsPerGet() < MAX_READS_PER_MISS);
+  }
+
+  /// The share of the gets that read no file.
   private static String cacheHits(Cluster cluster) {
-    return Math.round(100 * Math.max(0, 1 - cluster.needs().fileReadsPerGet())) + " %";
+    double percent = 100 * Math.max(0, 1 - cluster.needs().fileReadsPerGet());
+    return String.format(Locale.ROOT, percent > 99 ? "%.1f %%" : "%.0f %%", percent);
   }
 
   private List<String> notes(Question node) {

@@ -1,7 +1,5 @@
 package org.rumbench.harness.advise;
 
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,12 +57,15 @@ final class ClusterSizing {
 
   /// Those of the [#smallest] among which the disk space decides. Without a rate, the highest load comes first.
   List<Cluster> finalists() {
+    Cluster any = smallest().getFirst();
     return device.filter(_ -> service.operationsPerSecond() == 0)
-        .map(on -> Verdict.highestLoad(smallest(), Cluster::perOperation, on)).orElseGet(this::smallest);
+        .map(on -> Verdict.highestLoad(smallest(), Cluster::perOperation, on, sizing(any).loadTolerance(any)))
+        .orElseGet(this::smallest);
   }
 
+  /// The first of those that need the least disk space, within the error of the forecast.
   Cluster advised() {
-    return Collections.min(finalists(), Comparator.comparingDouble(each -> each.needs().diskBytes()));
+    return Verdict.leastSpace(finalists(), each -> each.needs().diskBytes()).getFirst();
   }
 
   /// The other designs that need no more nodes than the advised one, within the error of the forecast.

@@ -74,7 +74,11 @@ final class DesignSizing {
 
   /// The nodes that a cluster would need if its forecast were too high by the known error.
   int leastWithinError(Service service, Cluster cluster) {
-    return fewest(service.lighter(), curveOf(cluster), cluster.nodes).nodes;
+    return fewest(service.lighter(loadTolerance(cluster)), curveOf(cluster), cluster.nodes).nodes;
+  }
+
+  double loadTolerance(Cluster cluster) {
+    return Verdict.loadTolerance(cluster.dataBytes, question.memoryBytes());
   }
 
   /// What one node fewer would run out of. The cluster must be larger than the number of replicas.

@@ -17,7 +17,7 @@ final class IgnoredOptions {
 
   private IgnoredOptions() {}
 
-  /// Their keys as they were given. An option that has its default value is not named.
+  /// Their keys as they were given. A text that has its default value is not named, since no other is known.
   static List<String> of(Scale real) {
     Question question = real.question();
     Scale deep = Scale.real(question.withData(DEEP_RATIO * question.memoryBytes()));
@@ -25,7 +25,7 @@ final class IgnoredOptions {
   }
 
   private static boolean isIgnored(String key, Scale real, Scale deep) {
-    boolean isChanged = false;
+    boolean isTried = false;
     for (EngineFactory design : real.question().modelledDesigns()) {
       for (OptionSpec option : design.options()) {
         if (!key.equals(Settings.SHARED_PREFIX + option.name())
@@ -35,10 +35,11 @@ final class IgnoredOptions {
         if (isRead(design, option, real) || isRead(design, option, deep)) {
           return false;
         }
-        isChanged |= !real.options(design, Map.of()).text(option.name()).equals(option.defaultValue());
+        isTried |= option.kind() != OptionSpec.Kind.TEXT
+            || !real.options(design, Map.of()).text(option.name()).equals(option.defaultValue());
       }
     }
-    return isChanged;
+    return isTried;
   }
 
   private static boolean isRead(EngineFactory design, OptionSpec option, Scale scale) {
@@ -55,7 +56,8 @@ final class IgnoredOptions {
   private static Stream<String> otherValues(OptionSpec option, EngineOptions given) {
     String name = option.name();
     return switch (option.kind()) {
-      case LONG -> Stream.of(option.defaultValue(), given.times(name, 0.5), given.times(name, 2));
+      case LONG -> Stream.concat(Stream.of(option.defaultValue()),
+          Stream.of(0.5, 2.0, 1024.0).map(factor -> given.times(name, factor)));
       case DOUBLE -> Stream.of(option.defaultValue(), Double.toString(given.doubleOf(name) / 2));
       case BOOLEAN -> Stream.of(Boolean.toString(!given.booleanOf(name)));
       case TEXT -> Stream.of(option.defaultValue());

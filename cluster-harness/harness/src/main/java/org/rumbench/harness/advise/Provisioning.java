@@ -25,11 +25,12 @@ final class Provisioning {
   static Optional<String> sentence(ClusterSizing sizing, DeviceModel volume) {
     Cluster advised = sizing.advised();
     Optional<Limit> limit = sizing.limit(advised).filter(each -> each == Limit.REQUESTS || each == Limit.BYTES);
-    if (limit.isEmpty()) {
+    if (limit.isEmpty() || advised.isLowerBound()) {
       return Optional.empty();
     }
     DeviceModel needed = needed(sizing, volume);
-    Cluster smaller = sizing.on(needed).advised();
+    ClusterSizing faster = sizing.on(needed);
+    Cluster smaller = ofDesign(faster.smallest(), advised).orElseGet(faster::advised);
     if (smaller.nodes() >= advised.nodes()) {
       return Optional.empty();
     }
@@ -44,10 +45,18 @@ final class Provisioning {
       rates.add(Units.number((double) needed.readBytesPerSecond() / 1e6) + " MB/s");
       options.add(options("BytesPerSecond=" + needed.readBytesPerSecond()));
     }
+    String cpu = smaller.isLowerBound()
+        ? " and their CPU serves " + Units.number(smaller.requestsPerSecond()) + " op/s"
+        : "";
     return Optional.of("The volume's %s this count. With %s per volume, %s would need %s, if the instances sustain "
         .formatted(limit.get() == Limit.REQUESTS ? "IOPS set" : "bandwidth sets", AdviceText.list(rates),
             smaller.design(), smaller.size())
-        + "that: add " + String.join(" ", options));
+        + "that" + cpu + ": add " + String.join(" ", options));
+  }
+
+  /// The advised design stays if it is among the smallest.
+  private static Optional<Cluster> ofDesign(List<Cluster> smallest, Cluster advised) {
+    return smallest.stream().filter(each -> each.design().equals(advised.design())).findFirst();
   }
 
   /// A volume has one figure for reads and writes, but the model has a key for each.
@@ -60,8 +69,9 @@ final class Provisioning {
     long iops = Math.max(volume.readIops(), volume.writeIops());
     long bytesPerSecond = Math.max(volume.readBytesPerSecond(), volume.writeBytesPerSecond());
     DeviceModel fastest = withRates(volume, Math.max(iops, MAX_IOPS), Math.max(bytesPerSecond, MAX_BYTES_PER_SECOND));
-    Utilisation used = Collections.min(
-        sizing.on(fastest).smallest(), Comparator.comparingDouble(each -> each.perOperation().highest())).used();
+    List<Cluster> smallest = sizing.on(fastest).smallest();
+    Utilisation used = ofDesign(smallest, sizing.advised())
+        .orElse(Collections.min(smallest, Comparator.comparingDouble(each -> each.perOperation().highest()))).used();
     return withRates(volume, rate(used, Limit.REQUESTS, iops, fastest.readIops()),
         rate(used, Limit.BYTES, bytesPerSecond, fastest.readBytesPerSecond()));
   }

@@ -7,9 +7,8 @@ package org.rumbench.harness.advise;
 /// @param headroom            the fraction of a node's disk space and of its device's load that stays free
 public record Service(double dataBytes, double operationsPerSecond, Deployment deployment, double headroom) {
   /// The service that is as much lighter as a forecast may be too high.
-  Service lighter() {
-    return new Service(
-        dataBytes / Verdict.TOLERANCE, operationsPerSecond / Verdict.LOAD_TOLERANCE, deployment, headroom);
+  Service lighter(double loadTolerance) {
+    return new Service(dataBytes / Verdict.TOLERANCE, operationsPerSecond / loadTolerance, deployment, headroom);
   }
 
   /// The nodes that hold all data and serve all requests after one is lost. Nothing replaces the only copy.

@@ -30,6 +30,7 @@ final class TailModel {
   private static final int MIN_BUDGET_MIB = 2;
   /// Without a given rate, `tail-latency` offers this share of the load that fills the disks.
   private static final double DEFAULT_UTILISATION = 2 / 3.0;
+  private static final double LEAST_UTILISATION = 0.01;
 
   private final Question question;
   private final Service service;
@@ -66,26 +67,28 @@ final class TailModel {
       boolean hasRate = service.operationsPerSecond() > 0;
       double utilisation =
           hasRate ? cluster.perOperation().highest() * service.operationsPerSecond() : DEFAULT_UTILISATION;
+      if (utilisation < LEAST_UTILISATION) {
+        return "The disks are less than 1 % busy, which leaves nothing for a simulation to check.\n";
+      }
       double load = load();
-      double requestsPerSecond = utilisation * load * (getShare() + question.workload().writeShare());
-      if (requestsPerSecond > MAX_REQUESTS_PER_SECOND) {
+      double fillingRequests = load * (getShare() + question.workload().writeShare());
+      if (utilisation * fillingRequests > MAX_REQUESTS_PER_SECOND) {
         return AdviceText.wrapped("No simulation can check this: with disks as busy, a node of a scale model would "
             + "serve more than the " + Units.number(MAX_REQUESTS_PER_SECOND) + " op/s that the simulated CPU can.");
       }
       if (hasRate) {
         settings.put("rate.base", Long.toString(Math.max(1, Math.round(utilisation * load))));
       }
-      purpose = (hasRate ? "To confirm that the disks are " + percent(utilisation) + " busy" : "To confirm the load")
-          + ", simulate a scale model: about " + Units.number(load) + " op/s should fill its disks.";
+      String claim = hasRate ? "that the disks are " + Math.round(100 * utilisation) + " % busy" : "the load";
+      purpose = "To confirm " + claim
+          + ", simulate a scale model" + (nodes < service.deployment().replicas() ? " of the survivors" : "")
+          + ": about " + Units.number(load) + " op/s should fill its disks"
+          + (fillingRequests > MAX_REQUESTS_PER_SECOND ? " in its table, although its CPU may saturate first." : ".");
     }
     List<String> scaled = givenOptions().keySet().stream().filter(sizes::contains).toList();
     return AdviceText.wrapped(purpose + " It does not predict the p99 of a full-size node."
-            + (scaled.isEmpty() ? "" : " It takes " + AdviceText.list(scaled) + " from its own memory."))
+            + (scaled.isEmpty() ? "" : " It scales " + AdviceText.list(scaled) + " with its smaller memory instead."))
         + "  " + new TailCommand(settings).text() + pluginOptions + "\n";
-  }
-
-  private static String percent(double share) {
-    return share < 0.01 ? "less than 1 %" : Math.round(100 * share) + " %";
   }
 
   private Map<String, String> settings() {
@@ -99,6 +102,11 @@ final class TailModel {
     WorkloadProfile workload = question.workload();
     if (workload.share(OperationType.UPDATE) + workload.share(OperationType.READ_MODIFY_WRITE) > 0) {
       settings.putIfAbsent(TailCommand.UPDATE, question.plan().base().text(TailCommand.UPDATE));
+    }
+    String reads = settings.get(TailCommand.READS);
+    if (reads != null && workload.share(OperationType.READ) + workload.share(OperationType.UPDATE) > 1 - 1e-9) {
+      // Then the command can write --reads.
+      TailCommand.ofReads(reads).forEach(settings::putIfAbsent);
     }
     settings.computeIfAbsent(Plugins.PATH, question.given()::get);
     int writeQuorum = Math.min(nodes, service.deployment().writeQuorum());

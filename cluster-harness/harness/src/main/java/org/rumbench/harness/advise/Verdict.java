@@ -17,6 +17,8 @@ import org.rumbench.storage.sim.DeviceModel;
 final class Verdict {
   /// A simulated load was up to this many times its forecast; see `docs/internals/cost-models.md`.
   static final double LOAD_TOLERANCE = 4.0 / 3;
+  /// The same for a node whose data fit in its memory, where few gets miss and so a small error weighs much.
+  private static final double CACHED_LOAD_TOLERANCE = 1.8;
 
   /// The error of a forecast amplification.
   static final double TOLERANCE = 1.2;
@@ -27,6 +29,15 @@ final class Verdict {
   private static final double NEGLIGIBLE = 0.02;
 
   private Verdict() {}
+
+  /// The error of the load that is forecast for a node.
+  static double loadTolerance(double dataBytes, double memoryBytes) {
+    return dataBytes < memoryBytes ? CACHED_LOAD_TOLERANCE : LOAD_TOLERANCE;
+  }
+
+  private static double loadTolerance(Scale real) {
+    return loadTolerance(real.question().dataBytes(), real.question().memoryBytes());
+  }
 
   static List<String> lines(List<Candidate> all, Scale real) {
     WorkloadProfile workload = real.workload();
@@ -43,7 +54,8 @@ final class Verdict {
           + "compare their throughput on the scale model.");
       fitting.forEach(each -> lines.add(price(each, fitting)));
     } else if (device.isPresent()) {
-      List<Candidate> alike = highestLoad(fitting, each -> each.demand(workload).on(device.get()), device.get());
+      List<Candidate> alike =
+          highestLoad(fitting, each -> each.demand(workload).on(device.get()), device.get(), loadTolerance(real));
       List<Candidate> best = leastSpace(alike, Candidate::diskBytes);
       lines.add(onDevice(alike, best));
       best.stream().map(each -> price(each, fitting)).forEach(lines::add);
@@ -85,7 +97,7 @@ final class Verdict {
       }
       double load = device.map(on -> each.demand(workload).on(on).highest()).orElse(0.0)
           * real.question().operationsPerSecond();
-      if (each.isCapable() && use < TOLERANCE && load > 1 / LOAD_TOLERANCE && load < LOAD_TOLERANCE) {
+      if (each.isCapable() && use < TOLERANCE && Math.max(load, 1 / load) < loadTolerance(real)) {
         lines.add("The rate is within the error of the load that is forecast for " + each.design() + ".");
       }
     }
@@ -98,8 +110,9 @@ final class Verdict {
     if (withRoom.stream().noneMatch(Candidate::fits)) {
       return Optional.empty();
     }
-    List<Candidate> missed = highestLoad(withRoom, each -> each.demand(real.workload()).on(device), device).stream()
-        .filter(each -> !each.fits()).toList();
+    List<Candidate> missed =
+        highestLoad(withRoom, each -> each.demand(real.workload()).on(device), device, loadTolerance(real)).stream()
+            .filter(each -> !each.fits()).toList();
     return missed.isEmpty() ? Optional.empty() : Optional.of("The forecast cannot tell that load from that of "
         + names(missed) + ", ruled out below. Before you choose, lower the rate or measure with tail-latency.");
   }
@@ -114,11 +127,12 @@ final class Verdict {
   }
 
   /// Those whose load is the highest, within the error of the forecast. `perOperation` is the utilisation at 1 op/s.
-  static <T> List<T> highestLoad(List<T> all, Function<T, Utilisation> perOperation, DeviceModel device) {
+  static <T> List<T> highestLoad(
+      List<T> all, Function<T, Utilisation> perOperation, DeviceModel device, double error) {
     ToDoubleFunction<T> randomReads = each -> perOperation.apply(each).highest() * (double) device.readIops();
     double least = all.stream().mapToDouble(randomReads).min().orElseThrow();
     return all.stream()
-        .filter(each -> randomReads.applyAsDouble(each) <= Math.max(least * LOAD_TOLERANCE, NEGLIGIBLE)).toList();
+        .filter(each -> randomReads.applyAsDouble(each) <= Math.max(least * error, NEGLIGIBLE)).toList();
   }
 
   /// Those that need the least disk space, within the error of the forecast.

@@ -33,11 +33,11 @@ class NodeCountTest {
 
   /// Follows the advice on the volume, and returns the count that it promised.
   private static int provisioned(String question, String answer) {
-    String promised = find("per volume, (\\S+ would need [^,]+),", answer).replace("would need", "on");
-    String again = output(0, question + " " + find("sustain that: add (.*)", answer));
+    int promised = Integer.parseInt(find("per volume, \\S+ would need \\D*([0-9]+) nodes", answer));
+    String again = output(0, question + " " + find("sustain that[^:]*: add (.*)", answer));
 
-    assertThat(again).startsWith("Advice: " + promised + ".");
-    return Integer.parseInt(find("([0-9]+) nodes", promised));
+    assertThat(nodes(again, find("per volume, (\\S+)", answer))).isEqualTo(promised);
+    return promised;
   }
 
   @Test
@@ -47,6 +47,7 @@ class NodeCountTest {
 
     assertThat(answer).startsWith("Advice: leveled on 8 nodes.")
         .contains("op/s per node", "cache hits", "The volume's IOPS set this count", "direct reads")
+        .contains("per volume, leveled would need 3 nodes")
         .contains("with uniform keys, leveled would need 14 nodes", "does not predict the p99 of a full-size node")
         .containsPattern("--set device.readIops=([0-9]+) --set device.writeIops=\\1\n")
         .doesNotContain("at least", "Refilling", "quorums do not", "The row of");
@@ -66,6 +67,7 @@ class NodeCountTest {
     String ofBytes = output(0, large);
 
     assertThat(provisioned(question, answer)).isLessThanOrEqualTo(6);
+    assertThat(answer).contains("and their CPU serves 50,000 op/s");
     assertThat(ofBytes).contains("The volume's bandwidth sets this count", "--set device.writeBytesPerSecond=");
     assertThat(provisioned(large, ofBytes)).isLessThan(nodes(ofBytes, "leveled"));
   }
@@ -78,6 +80,13 @@ class NodeCountTest {
 
     assertThat(answer.lines().findFirst().orElseThrow()).contains("size-tiered", "bitcask", "equal to it");
     assertThat(Math.abs(nodes(answer, "bitcask") - nodes(answer, "size-tiered"))).isLessThanOrEqualTo(1);
+  }
+
+  /// WiscKey, whose forecast is the second lowest, has the highest simulated load.
+  @Test
+  void theLoadsOfCachedDataTieWithinAWiderError() {
+    assertThat(output(0, "advise --plan --value-bytes 10000 --reads 90% --data 200MB --memory 512MiB --device gp3"))
+        .contains("The loads of leveled, size-tiered, bitcask and wisckey are equal within the error");
   }
 
   /// The expected values are those of a simulated node of this size.
@@ -96,7 +105,8 @@ class NodeCountTest {
   void aReadOnlyServiceInMemoryNeedsNoNodesForItsColdStart() {
     String question = "advise --workload c --total-data 5GB --total-rate 20000 --memory 32GiB --device gp3";
 
-    assertThat(output(0, question + LEVELED)).startsWith("Advice: leveled on 3 nodes.").contains("100 %");
+    assertThat(output(0, question + LEVELED)).startsWith("Advice: leveled on 3 nodes.").contains("100.0 %")
+        .contains("The disks are less than 1 % busy").doesNotContain("./rumbench");
   }
 
   @Test
@@ -111,6 +121,13 @@ class NodeCountTest {
           .contains("The CPU may decide: a node would serve", "No simulation can check this")
           .doesNotContain("./rumbench", "per volume");
     }
+  }
+
+  @Test
+  @Tag("deep")
+  void aCheckOnAFastDiskSaysThatItsCpuMaySaturate() {
+    assertThat(output(0, SMALL_VALUES + "--total-data 200GB --total-rate 9000 --memory 16GiB --device nvme" + LEVELED))
+        .contains("a scale model of the survivors", "although its CPU may saturate first", "./rumbench run");
   }
 
   /// The expected loads are those of a simulated node of this size.
@@ -134,7 +151,7 @@ class NodeCountTest {
     assertThat(output(0, "advise --value-bytes 4000 --reads 20% --total-data 500GB --total-rate 5000 --memory 16GiB "
         + "--device gp3 --set engines=wisckey --set engine.wisckey.separationThresholdBytes=1m "
         + "--set engine.*.memtableBytes=128m"))
-        .contains("--set engine.wisckey.separationThresholdBytes=1m", "It takes memtableBytes from its own memory.")
+        .contains("--set engine.wisckey.separationThresholdBytes=1m", "It scales memtableBytes with its smaller memory")
         .doesNotContain("memtableBytes=");
   }
 
@@ -193,6 +210,30 @@ class NodeCountTest {
     assertThat(output(0, question + "--set engine.*.l0StopTrigger=100 --set engine.leveled.bloomBitsPerKey=5"))
         .contains("The forecasts ignore engine.*.l0StopTrigger.");
     assertThat(output(0, question + "--set engine.bitcask.mergeDeadFraction=0.3")).doesNotContain("ignore");
+    assertThat(output(0, question + "--set engine.leveled.blockCacheBytes=16m"))
+        .contains("The forecasts ignore engine.leveled.blockCacheBytes.");
+    assertThat(output(0, "advise --plan --value-bytes 4000 --data 1GB --memory 128MiB --set engines=wisckey "
+        + "--set engine.wisckey.separationThresholdBytes=1000")).doesNotContain("ignore");
+  }
+
+  @Test
+  void getsThatAFilterRejectsAreNoCacheHits() {
+    assertThat(output(0, "advise --workload c --total-data 20GB --memory 1GiB --set workload.absentShare=1" + LEVELED))
+        .contains("reads/get").doesNotContain("cache hits");
+  }
+
+  @Test
+  @Tag("deep")
+  void aTraceOfDiskSpaceDoesNotDecide() {
+    assertThat(output(0, "advise --value-bytes 100 --reads 95% --total-data 20GB --total-rate 15000 --memory 32GiB "
+        + "--device gp3")).startsWith("Advice: leveled on 3 nodes.");
+  }
+
+  @Test
+  @Tag("deep")
+  void bothIopsKeysKeepTheirMeaning() {
+    assertThat(nodes(output(0, README + LEVELED + " --set device.readIops=16000"), "leveled")).isEqualTo(3);
+    assertThat(nodes(output(0, README + LEVELED + " --set device.writeIops=16000"), "leveled")).isBetween(7, 8);
   }
 
   @Test
@@ -203,6 +244,7 @@ class NodeCountTest {
     assertThat(output(2, question + " --memory 1GiB --p99 10ms")).contains("forecasts no latency").hasLineCount(1);
     assertThat(output(0, question + " --memory 1GiB --compression 3x"))
         .isEqualTo(output(0, question + " --memory 1GiB --compression 3"));
-    assertThat(output(2, README.replace("20000", "20k"))).contains("'20k' is not a number").doesNotContain("double");
+    assertThat(output(2, README.replace("20000", "20k"))).contains("'20k' is not a number such as 20000");
+    assertThat(output(2, README.replace("20000", "20,000"))).contains("write it without commas");
   }
 }

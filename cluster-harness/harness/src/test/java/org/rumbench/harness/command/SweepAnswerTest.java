@@ -52,8 +52,8 @@ class SweepAnswerTest {
 
   @Test
   void aSweptRateIsComparedUntilItIsNotSustained() throws IOException {
-    RunAnswer answer =
-        answer(3, "--workload a --nodes 1 --sweep rate=1000,4000,16000,32000 --set max.seconds=1 --seconds 3" + ON_DISK);
+    RunAnswer answer = answer(3,
+        "--workload a --nodes 1 --sweep rate=1000,4000,16000,32000 --set max.seconds=1 --seconds 3" + ON_DISK);
 
     assertThat(answer.sentence()).contains("read latency p99")
         .contains("The offered rate is not sustained with rate 16,000 and 32,000.");
@@ -73,7 +73,8 @@ class SweepAnswerTest {
   void aPointThatSustainsNoRateHasItsReason() throws IOException {
     RunAnswer answer = answer(0, LADDER + " --data 15MB --sweep engine.*.compactionBytesPerSecond=0,4MB/s");
 
-    assertThat(answer.sentence()).startsWith("The offered rate is not sustained with compaction bytes per second 4MB/s.");
+    assertThat(answer.sentence())
+        .startsWith("The offered rate is not sustained with compaction bytes per second 4MB/s.");
     assertThat(answer.details()).containsPattern("4MB/s\\) sustains no rate: backlog grows at [0-9,]+ op/s");
   }
 }

@@ -84,6 +84,11 @@ class TailCommandTest {
     for (OperationType type : OperationType.values()) {
       assertThat(workload.mix().shareOf(type)).as(source).isEqualTo(wantedWorkload.mix().shareOf(type));
     }
+    // A check has only the nodes that survive the loss of one.
+    int survivors = command.contains("rate.base") ? check.intOf("cluster.nodes") : Integer.MAX_VALUE;
+    for (String key : List.of("cluster.replicas", "cluster.writeQuorum")) {
+      assertThat(check.intOf(key)).as("%s of %s", key, source).isEqualTo(Math.min(survivors, wanted.intOf(key)));
+    }
     String own = "engine." + design;
     for (String key : List.of("durability", "cluster.readQuorum", own + ".blockBytes", own + ".compression")) {
       assertThat(check.texts().get(key)).as("%s of %s", key, source).isEqualTo(wanted.texts().get(key));
@@ -94,12 +99,14 @@ class TailCommandTest {
   void theCheckOfAnAdviceHasItsConditions() {
     long seed = Long.getLong("seed", System.nanoTime());
     SplittableRandom random = new SplittableRandom(seed);
-    for (int round = 0; round < Integer.getInteger("rounds", 10); round++) {
+    int checked = 0;
+    for (int round = 0; checked < Integer.getInteger("rounds", 8); round++) {
+      assertThat(round).as("questions without a check, -Dseed=" + seed).isLessThan(10 * (checked + 3));
       String design = pick(random, "leveled", "size-tiered", "bitcask", "wisckey");
       String conditions = conditions(random, design);
       String device = pick(random, "gp3", "single-queue", "nvme", "sata", "hdd");
       String question = "advise %s --set engines=%s --device %s --total-data %s --total-rate %d --memory %s".formatted(
-          conditions, design, device, pick(random, "20GB", "500GB"), random.nextInt(50, 2_000),
+          conditions, design, device, pick(random, "20GB", "500GB"), random.nextInt(50, 10_000),
           pick(random, "8GiB", "64GiB"));
       String answer = AdviseOutput.output(0, question);
       String source = "-Dseed=" + seed + " " + question + "\n" + answer;
@@ -107,8 +114,9 @@ class TailCommandTest {
         String command = answer.substring(answer.indexOf(START));
         assertThat(command).as(source).contains("--device " + device, "--set rate.base=");
         assertKeeps(command, conditions, design, source);
+        checked++;
       } else {
-        assertThat(answer).as(source).contains("No simulation can check this");
+        assertThat(answer).as(source).containsAnyOf("No simulation can check this", "nothing for a simulation");
       }
     }
   }
@@ -124,7 +132,7 @@ class TailCommandTest {
           : "--workload b --key-bytes 100 --compression 4 --set engine.*.compression=zstd --set durability=synced";
       Path out = directory.resolve("run" + round);
       String line = "run " + conditions + " --engines " + design + " --data 1MB --rate 100 --seconds 1 --out " + out
-          + " --set target=simulated --set max.seconds=0.1 --set workload.overwrites=0.1 --set workload.ageing=0";
+          + " --set target=simulated --set max.seconds=1 --set workload.overwrites=0.1 --set workload.ageing=0";
       PublishedRunTest.assertStatus(0, CHECKOUT, line.split(" ", -1));
       TailCommand step = TailStep.of(RunStore.load(out).record()).orElseThrow();
 

@@ -33,8 +33,9 @@ class RocksdbSweepTest {
     ExperimentPlan plan = PlannedRun.of("your-rocksdb", CHECKOUT.experiments(),
         Map.of("engines", "rocksdb-leveled", "sweep.engine.*.blockCacheBytes", "256m,512m,1g")).plan();
 
-    assertThat(plan.cells()).hasSize(3).allSatisfy(cell ->
-        assertThat(ExperimentPlan.workload(cell.configuration()).loadedBytes()).isBetween(4L << 30, (4L << 30) + 2_000));
+    assertThat(plan.cells()).hasSize(3)
+        .extracting(cell -> ExperimentPlan.workload(cell.configuration()).loadedBytes())
+        .allSatisfy(bytes -> assertThat(bytes).isBetween(4L << 30, (4L << 30) + 2_000));
   }
 
   @Test
