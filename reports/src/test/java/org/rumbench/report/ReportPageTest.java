@@ -135,7 +135,7 @@ final class ReportPageTest {
         .map(Metric.ENGINE_SPACE::of).orElseThrow().orElseThrow();
     assertThat(screen).contains(">blind</text>").contains(">merging</text>").doesNotContainPattern("\\d ×</text>")
         .contains(String.format(Locale.ROOT, ">%.2f×, no significant", after / before))
-        .contains("With blind and merging, ");
+        .contains("From blind to merging, ");
     assertThat(page).contains("the engine that stores nothing, at version.mode = blind");
   }
 

@@ -29,21 +29,28 @@ record CurveTrend(Metric metric, List<CellSummary> points, List<PairVerdict> pai
     return new CurveTrend(metric, points, pairs, isOrdered);
   }
 
-  /// The decided pairs; without any, those that lie far apart and lack only repeats.
+  /// The decided pairs, and those that lie far apart and lack only repeats. Beside a decided pair, noisy ones that lie
+  /// far apart count too, since they may go the other way.
   List<PairVerdict> changes() {
-    return pairs.stream().filter(isDecided() ? PairVerdict::isDecided : CurveTrend::isApparent).toList();
-  }
-
-  private static boolean isApparent(PairVerdict pair) {
-    return lacksRepeats(pair) && factor(pair) > PairVerdict.MAX_CLOSE_RATIO;
+    boolean hasDecided = pairs.stream().anyMatch(PairVerdict::isDecided);
+    return pairs.stream().filter(pair -> pair.isDecided() || (factor(pair) > PairVerdict.MAX_CLOSE_RATIO
+        && (lacksRepeats(pair) || (hasDecided && pair.isCompared())))).toList();
   }
 
   static boolean lacksRepeats(PairVerdict pair) {
     return !pair.isCompared() && pair.obstacle().equals(PairEvidence.NEEDS_REPEATS);
   }
 
-  boolean isDecided() {
-    return pairs.stream().anyMatch(PairVerdict::isDecided);
+  /// Whether it changes in a direction in which no pair is decided.
+  boolean isTentative() {
+    return changes().stream().collect(Collectors.groupingBy(CurveTrend::isRise)).values().stream()
+        .anyMatch(alike -> alike.stream().noneMatch(PairVerdict::isDecided));
+  }
+
+  /// Like [#factor], but between its ends if it has one direction.
+  double overallFactor() {
+    double ratio = RunFinding.value(points.getLast(), metric) / RunFinding.value(points.getFirst(), metric);
+    return isOrdered && !turns() ? Math.max(ratio, 1 / ratio) : factor();
   }
 
   /// The larger value of the widest change over the smaller; 1 without a change.
@@ -66,10 +73,15 @@ record CurveTrend(Metric metric, List<CellSummary> points, List<PairVerdict> pai
 
   /// "rises", "falls and then rises", "appears to fall".
   String verb() {
+    if (changes().isEmpty()) {
+      return pairs.stream().allMatch(PairVerdict::isCompared) ? "shows no significant change"
+          : pairs.stream().allMatch(pair -> pair.isCompared() || lacksRepeats(pair)) ? "appears to change little"
+          : "is not compared";
+    }
     List<String> steps = isOrdered ? directions() : List.of("differ");
-    return isDecided()
-        ? steps.stream().map(step -> step + "s").collect(Collectors.joining(" and then "))
-        : "appears to " + String.join(" and then ", steps);
+    return isTentative()
+        ? "appears to " + String.join(" and then ", steps)
+        : steps.stream().map(step -> step + "s").collect(Collectors.joining(" and then "));
   }
 
   /// A curve that turns more than once only differs.

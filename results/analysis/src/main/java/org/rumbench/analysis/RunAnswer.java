@@ -247,23 +247,27 @@ public record RunAnswer(
     return declared.equals("designs") || declared.equals("baseline") ? List.of() : keys;
   }
 
-  /// What the checks or the study say follows in the details, and a study keeps its table and its chart.
+  /// What the checks or the study say follows in the details. A study keeps its chart, and its metrics come first.
   private static RunAnswer ofSweep(
       RunRecord run, List<String> keys, Kind kind, List<Metric> named, @Nullable RunAnswer own) {
-    String details = own == null ? "" : (own.sentence + " " + own.details).strip();
-    SweepSentence sentence = new SweepSentence(run, keys);
-    if (own != null && !own.table.columns().isEmpty()) {
-      List<Metric> columns = own.table.metrics();
-      return new RunAnswer(sentence.of(columns, columns.subList(0, 1)), details, own.table, own.warnings, own.metrics,
-          own.comparison, own.chart, own.study);
-    }
+    StudyView study = own == null ? null : own.study;
+    List<Metric> leading = own == null ? named : own.table.metrics();
+    List<Metric> wanted = Stream.concat(leading.stream(), columns(run).stream()).toList();
     AnswerTable table =
-        AnswerTable.of(run, Stream.concat(named.stream(), columns(run).stream()).toList(), new Rivals(run, kind));
+        study == null ? AnswerTable.of(run, wanted, new Rivals(run, kind)) : tableOf(run, study, wanted);
     List<Metric> metrics = named.isEmpty() ? table.metrics() : named;
-    List<Warning> warnings = Stream.of(warnings(run, metrics, table), new RunWarnings(run, metrics).ofShortPhases(),
-        Stream.ofNullable(own).flatMap(each -> each.warnings.stream())).flatMap(each -> each).toList();
-    return new RunAnswer(sentence.of(table.metrics(), named), details, table, warnings, metrics, kind,
-        own == null ? null : own.chart, own == null ? null : own.study);
+    List<Metric> asked = keys.stream().anyMatch(SweptKeys::isRate) && leading.isEmpty()
+        ? metrics.stream().filter(Metric::isLatency).toList()
+        : leading.stream().limit(named.isEmpty() ? 1 : named.size()).toList();
+    // An experiment that names its metrics does so for its own sweep.
+    List<Metric> stated = SweptKeys.ofCommand(run).isEmpty() ? metrics : table.metrics();
+    String sentence = new SweepSentence(run, keys).of(stated, asked);
+    Stream<Warning> warnings = Stream.concat(warnings(run, metrics, table),
+        own == null ? new RunWarnings(run, metrics).ofShortPhases() : own.warnings.stream());
+    return own == null
+        ? new RunAnswer(sentence, "", table, warnings.toList(), metrics, kind, null, null)
+        : new RunAnswer(sentence, (own.sentence + " " + own.details).strip(), table, warnings.toList(),
+            own.chart == null ? metrics : own.metrics, own.comparison, own.chart, study);
   }
 
   private static Stream<Warning> warnings(RunRecord run, List<Metric> metrics, AnswerTable table) {
@@ -341,16 +345,20 @@ public record RunAnswer(
         .findFirst().orElse(new StudyView.Headline(tabulated.stream().limit(MOST_METRICS).toList()));
     List<Metric> metrics = first instanceof StudyView.Headline headline ? headline.metrics() : List.of();
     List<Metric> doubted = !metrics.isEmpty() ? metrics : tabulated.isEmpty() ? Headlines.of(run) : tabulated;
+    AnswerTable table = tableOf(run, study, metrics.isEmpty() ? tabulated : metrics);
+    return new RunAnswer(parts[0], parts.length > 1 ? parts[1] : "", table,
+        warnings(run, doubted, table).toList(), metrics, Kind.DESIGNS,
+        first instanceof StudyView.Headline ? null : first, study);
+  }
+
+  /// With the reference point and the labels of a study.
+  private static AnswerTable tableOf(RunRecord run, StudyView study, List<Metric> metrics) {
     String reference = study.blocks().stream()
         .map(block -> block instanceof StudyView.MetricTable table ? table.referencePoint() : "")
         .filter(point -> !point.isEmpty()).findFirst().orElse("");
     StudyView.Labels labels = study.blocks().stream()
         .flatMap(block -> block instanceof StudyView.Labels own ? Stream.of(own) : Stream.empty())
         .findFirst().orElse(AnswerTable.NO_LABELS);
-    AnswerTable table = AnswerTable.of(
-        run, metrics.isEmpty() ? tabulated : metrics, new Rivals(run, Kind.DESIGNS, reference), labels);
-    return new RunAnswer(parts[0], parts.length > 1 ? parts[1] : "", table,
-        warnings(run, doubted, table).toList(), metrics, Kind.DESIGNS,
-        first instanceof StudyView.Headline ? null : first, study);
+    return AnswerTable.of(run, metrics, new Rivals(run, Kind.DESIGNS, reference), labels);
   }
 }

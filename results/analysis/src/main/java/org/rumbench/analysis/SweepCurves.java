@@ -23,7 +23,7 @@ final class SweepCurves {
   private final String key;
   private final List<String> otherKeys;
   private final List<String> values;
-  private final boolean isOrdered;
+  private final boolean isNumeric;
 
   SweepCurves(RunRecord run, String key) {
     this.run = run;
@@ -33,12 +33,12 @@ final class SweepCurves {
     Optional<SweepAxis> axis = SweepAxis.of(run, key);
     this.values = axis.map(each -> List.copyOf(each.values().values()))
         .orElse(run.cells().stream().map(cell -> cell.sweep().getOrDefault(key, "")).distinct().toList());
-    this.isOrdered = axis.isPresent() || values.size() == 2;
+    this.isNumeric = axis.isPresent();
   }
 
   /// False for more than two names.
   boolean isOrdered() {
-    return isOrdered;
+    return isNumeric || values.size() == 2;
   }
 
   int size() {
@@ -78,13 +78,15 @@ final class SweepCurves {
     String end = isShared ? number.group("after") : "";
     List<String> own =
         labels.stream().map(each -> each.substring(start.length(), each.length() - end.length())).toList();
-    boolean isRange = isOrdered && positions.size() > MAX_LISTED
+    boolean isRange = isNumeric && positions.size() > MAX_LISTED
         && positions.getLast() - positions.getFirst() == positions.size() - 1;
     return start + (isRange ? own.getFirst() + " to " + own.getLast() : list(own)) + end;
   }
 
-  /// The words for all values.
-  String words() {
-    return words(IntStream.range(0, size()).boxed().toList());
+  /// "with threads 1, 4 and 16"; two names get the direction that they lack.
+  String opening() {
+    return !isNumeric && size() == 2
+        ? "from " + label(0) + " to " + label(1)
+        : "with " + words(IntStream.range(0, size()).boxed().toList());
   }
 }

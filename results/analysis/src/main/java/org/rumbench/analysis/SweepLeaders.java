@@ -49,12 +49,22 @@ final class SweepLeaders {
     return summaries.stream().map(each -> Headlines.design(metric, each.design())).toList();
   }
 
-  /// The design that is compared with all others, and alone is best, at every point.
+  /// The only design that no rival beats at any point with values, where all are compared.
   Optional<String> steadyLeader() {
-    List<Outcome> outcomes = curves.values().stream().flatMap(curve -> curve.values().stream()).distinct().toList();
-    boolean isSteady = outcomes.size() == 1 && curves.values().stream().allMatch(curve -> curve.size() == sweep.size())
-        && outcomes.getFirst().uncompared.isEmpty() && outcomes.getFirst().leaders.size() == 1;
-    return isSteady ? Optional.of(outcomes.getFirst().leaders.getFirst()) : Optional.empty();
+    List<List<String>> decided = outcomes().map(Outcome::leaders).filter(each -> !each.isEmpty()).toList();
+    List<String> unbeaten = decided.stream().limit(1).flatMap(List::stream)
+        .filter(design -> decided.stream().allMatch(leaders -> leaders.contains(design))).toList();
+    boolean areAllCompared = outcomes().allMatch(each -> each.isCompared && each.uncompared.isEmpty());
+    return unbeaten.stream().findFirst().filter(_ -> unbeaten.size() == 1 && areAllCompared);
+  }
+
+  /// Whether some point has no single best design.
+  boolean hasTie() {
+    return outcomes().anyMatch(each -> each.leaders.size() != 1);
+  }
+
+  private Stream<Outcome> outcomes() {
+    return curves.values().stream().flatMap(curve -> curve.values().stream());
   }
 
   /// ": leveled with value-bytes 100; bitcask with value-bytes 1,000 and 10,000", for the first curve on which the best

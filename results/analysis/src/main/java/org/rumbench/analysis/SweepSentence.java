@@ -3,7 +3,6 @@ package org.rumbench.analysis;
 import static org.rumbench.analysis.RunFinding.list;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,27 +50,27 @@ final class SweepSentence {
   String of(List<Metric> metrics, List<Metric> asked) {
     List<Course> courses =
         sweeps.stream().flatMap(sweep -> metrics.stream().map(metric -> course(metric, sweep))).toList();
-    SweepCurves longest = Collections.max(sweeps, Comparator.comparingInt(SweepCurves::size));
-    Optional<String> overloads = overloads(longest, metrics);
+    Overloads overloads = new Overloads(run, rivals, metrics);
     List<String> sentences = new ArrayList<>();
+    List<Course> unstated = new ArrayList<>(courses);
     for (SweepCurves sweep : sweeps) {
-      List<Course> changing = courses.stream()
-          .filter(each -> each.sweep.equals(sweep) && !each.changing().isEmpty())
-          .sorted(Comparator.comparingDouble(each -> asked.contains(each.metric) ? -1 : 1 / each.factor()))
-          .toList();
-      if (!changing.isEmpty() || overloads.isEmpty() || !sweep.equals(longest)) {
-        sentences.addAll(changes(sweep, changing));
+      List<Course> stated = stated(courses.stream().filter(each -> each.sweep.equals(sweep)).toList(), asked);
+      unstated.removeIf(each -> stated.stream().anyMatch(other -> other.metric.equals(each.metric)));
+      if (!stated.isEmpty()) {
+        sentences.addAll(changes(sweep, stated));
+      } else if (!overloads.changeAlong(sweep)) {
+        boolean hasPairs = courses.stream().anyMatch(each -> each.sweep.equals(sweep) && !each.trends.isEmpty());
+        String finding = hasPairs ? "no change is shown" : "too few points have values to compare";
+        sentences.add(sweep.opening() + ", " + finding);
       }
     }
-    overloads.ifPresent(sentences::add);
-    Map<Metric, SweepLeaders> leaders = new LinkedHashMap<>();
-    metrics.stream().filter(metric -> metric.spec().direction() != Direction.NONE && !rivals.isOfOneDesign())
-        .forEach(metric -> leaders.put(metric, new SweepLeaders(metric, longest, rivals)));
-    leaders.forEach((metric, each) -> each.change()
-        .ifPresent(places -> sentences.add("the best design in " + starredNoun(metric) + " changes" + places)));
-    sentences.add(String.join("; ", Stream.concat(steadyLeaders(leaders), unchanged(courses)).toList()));
-    if (courses.stream().flatMap(each -> each.trends.stream()).anyMatch(SweepSentence::onlyAppears)) {
-      sentences.add("what only appears so is not tested, because " + PairEvidence.NEEDS_REPEATS);
+    overloads.sentence().ifPresent(sentences::add);
+    List<Metric> ranked = metrics.stream()
+        .filter(metric -> metric.spec().direction() != Direction.NONE && !rivals.isOfOneDesign()).toList();
+    ranked.forEach(metric -> leaderChange(metric).ifPresent(sentences::add));
+    sentences.add(String.join("; ", Stream.concat(steadyLeaders(ranked), unchanged(unstated)).toList()));
+    if (courses.stream().flatMap(each -> each.trends.stream()).anyMatch(CurveTrend::isTentative)) {
+      sentences.add("what only appears so may be noise; " + PairEvidence.MIN_REPEATS + " repeats would test it");
     }
     return sentences.stream().filter(each -> !each.isEmpty())
         .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1) + ".")
@@ -80,18 +79,22 @@ final class SweepSentence {
 
   private Course course(Metric metric, SweepCurves sweep) {
     return new Course(metric, sweep, sweep.curves(rivals.measured(metric)).stream()
-        .map(curve -> CurveTrend.of(metric, curve, sweep.isOrdered())).toList());
+        .map(curve -> CurveTrend.of(metric, curve, sweep.isOrdered())).filter(each -> !each.pairs().isEmpty())
+        .toList());
   }
 
-  private static boolean onlyAppears(CurveTrend trend) {
-    return !trend.isDecided() && !trend.changes().isEmpty();
+  /// Those that change. If none does, those that were asked for, so that the answer has their values.
+  private static List<Course> stated(List<Course> courses, List<Metric> asked) {
+    List<Course> changing = courses.stream().filter(each -> !each.changing().isEmpty())
+        .sorted(Comparator.comparingDouble(each -> asked.contains(each.metric) ? -1 : 1 / each.factor())).toList();
+    return !changing.isEmpty() ? changing : courses.stream()
+        .filter(each -> asked.contains(each.metric) && !each.trends.isEmpty()).limit(MAX_DETAILED - 1).toList();
   }
 
   private List<String> changes(SweepCurves sweep, List<Course> changing) {
     int detailed = Math.min(changing.size(), sweeps.size() > 1 ? MAX_DETAILED - 1 : MAX_DETAILED);
     List<String> sentences = new ArrayList<>(changing.stream().limit(detailed).map(this::inDetail).toList());
-    String first = sentences.isEmpty() ? "no change is shown" : sentences.removeFirst();
-    sentences.addFirst("with " + sweep.words() + ", " + first);
+    sentences.set(0, sweep.opening() + ", " + sentences.getFirst());
     if (changing.size() > detailed) {
       sentences.add("also, " + list(changing.stream().skip(detailed).map(this::inBrief).toList()));
     }
@@ -100,7 +103,8 @@ final class SweepSentence {
 
   /// "throughput rises for leveled (2,597, 7,916 and 7,790 op/s), and falls for bitcask (…)"
   private String inDetail(Course course) {
-    return AnswerSentence.grouped(course.changing(), CurveTrend::verb).entrySet().stream()
+    List<CurveTrend> trends = course.changing().isEmpty() ? course.trends : course.changing();
+    return AnswerSentence.grouped(trends, CurveTrend::verb).entrySet().stream()
         .map(each -> each.getKey() + curves(course, each.getValue()))
         .collect(Collectors.joining(", and ", nouns.noun(course.metric) + " ", ""));
   }
@@ -115,7 +119,10 @@ final class SweepSentence {
         : "for " + (alike.size() == rivals.summaries().stream().map(CellSummary::design).distinct().count()
             ? "all designs"
             : list(alike.stream().map(SweepSentence::design).toList()));
-    List<CurveTrend> sorted = alike.stream().sorted(Comparator.comparingDouble(CurveTrend::factor)).toList();
+    if (course.changing().isEmpty()) {
+      return " " + scope + ", as" + named(course, alike.getFirst());
+    }
+    List<CurveTrend> sorted = alike.stream().sorted(Comparator.comparingDouble(CurveTrend::overallFactor)).toList();
     return " " + scope + ", most" + named(course, sorted.getLast()) + " and least" + named(course, sorted.getFirst());
   }
 
@@ -151,44 +158,37 @@ final class SweepSentence {
   /// "space amplification falls by up to 1.20×"
   private String inBrief(Course course) {
     List<String> verbs = course.changing().stream().map(CurveTrend::verb).distinct().toList();
-    boolean isDecided = course.changing().stream().anyMatch(CurveTrend::isDecided);
-    String verb = verbs.size() == 1 ? verbs.getFirst() : isDecided ? "differs" : "appears to differ";
+    boolean isTentative = course.changing().stream().allMatch(CurveTrend::isTentative);
+    String verb = verbs.size() == 1 ? verbs.getFirst() : isTentative ? "appears to differ" : "differs";
     String factor = (course.trends.size() > 1 ? " by up to " : " by ") + RatioInterval.number(course.factor()) + "×";
     return starredNoun(course.metric) + " " + verb + (Double.isFinite(course.factor()) ? factor : "");
   }
 
-  /// Where a latency is missing or doubtful because the design fell behind.
-  private Optional<String> overloads(SweepCurves sweep, List<Metric> metrics) {
-    List<CellSummary> overloaded = rivals.summaries().stream()
-        .filter(each -> metrics.stream().anyMatch(metric -> MissingValue.isUnsustained(metric, each))).toList();
-    Map<String, List<String>> designsByPlace = new LinkedHashMap<>();
-    AnswerSentence.grouped(overloaded, CellSummary::design).forEach((design, own) -> designsByPlace
-        .computeIfAbsent(sweep.words(own.stream().map(sweep::position).distinct().sorted().toList()),
-            _ -> new ArrayList<>())
-        .add(design));
-    return designsByPlace.entrySet().stream()
-        .map(each -> (rivals.isOfOneDesign() ? "" : " by " + list(each.getValue())) + " with " + each.getKey())
-        .reduce((first, second) -> first + ", nor" + second)
-        .map(places -> "the offered rate is not sustained" + places);
+  private Optional<String> leaderChange(Metric metric) {
+    return sweeps.stream().flatMap(sweep -> new SweepLeaders(metric, sweep, rivals).change().stream()).findFirst()
+        .map(places -> "the best design in " + starredNoun(metric) + " changes" + places);
   }
 
-  private Stream<String> steadyLeaders(Map<Metric, SweepLeaders> leaders) {
+  private Stream<String> steadyLeaders(List<Metric> metrics) {
     Map<String, List<String>> byDesign = new LinkedHashMap<>();
-    leaders.forEach((metric, each) -> each.steadyLeader()
-        .filter(_ -> Unfinished.of(run).isEmpty() && run.cells().stream().allMatch(Cell::isFinished))
-        .ifPresent(design -> byDesign.computeIfAbsent(design, _ -> new ArrayList<>()).add(starredNoun(metric))));
+    boolean isFinished = Unfinished.of(run).isEmpty() && run.cells().stream().allMatch(Cell::isFinished);
+    for (Metric metric : isFinished ? metrics : List.<Metric>of()) {
+      SweepLeaders leaders = new SweepLeaders(metric, sweeps.getFirst(), rivals);
+      leaders.steadyLeader().ifPresent(design -> byDesign.computeIfAbsent(design, _ -> new ArrayList<>())
+          .add(starredNoun(metric) + (leaders.hasTie() ? " (with ties)" : "")));
+    }
     return byDesign.entrySet().stream().map(each -> each.getKey() + " in " + list(each.getValue()))
         .reduce((first, second) -> first + ", and " + second)
-        .map(designs -> "the best at every point is " + designs).stream();
+        .map(designs -> "the best design stays " + designs).stream();
   }
 
-  /// The metrics that change along no key, grouped by what is known of them.
+  /// The metrics of courses without a change, grouped by what is known of them.
   private Stream<String> unchanged(List<Course> courses) {
     Map<String, List<String>> byWords = new LinkedHashMap<>();
     for (List<Course> own : AnswerSentence.grouped(courses, each -> each.metric.key()).values()) {
       List<PairVerdict> pairs =
           own.stream().flatMap(each -> each.trends.stream()).flatMap(each -> each.pairs().stream()).toList();
-      if (!pairs.isEmpty() && own.stream().allMatch(each -> each.changing().isEmpty())) {
+      if (!pairs.isEmpty()) {
         byWords.computeIfAbsent(steadiness(pairs), _ -> new ArrayList<>()).add(starredNoun(own.getFirst().metric));
       }
     }

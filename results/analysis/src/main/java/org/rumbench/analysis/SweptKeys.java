@@ -28,10 +28,14 @@ public final class SweptKeys {
         .filter(key -> run.cells().stream().map(cell -> cell.sweep().get(key)).distinct().count() > 1).toList();
   }
 
+  static boolean isRate(String key) {
+    return key.matches("(.+\\.)?(rate|rateShare|commonShare)|rate\\.base");
+  }
+
   /// Whether two points differ in the rate that they ask for.
   static boolean differInRate(CellSummary one, CellSummary other) {
     return one.sweep().entrySet().stream()
-        .filter(each -> each.getKey().matches("(.+\\.)?(rate|rateShare|commonShare)|rate\\.base"))
+        .filter(each -> isRate(each.getKey()))
         .anyMatch(each -> !each.getValue().equals(other.sweep().get(each.getKey())));
   }
 }

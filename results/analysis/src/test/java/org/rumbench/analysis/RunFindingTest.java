@@ -90,7 +90,7 @@ class RunFindingTest {
         .startsWith("Against tiered, the write amplification of leveled is higher").doesNotContain("bitcask");
     assertThat(answer(designs, key, Map.of("leveled", "tiered"), null).sentence())
         .contains("Write amplification rises for all designs, most for tiered (")
-        .contains("The best at every point is bitcask in write amplification");
+        .contains("The best design stays bitcask in write amplification");
     assertThat(answer(List.of("leveled"), key, Map.of(), null).sentence())
         .startsWith("With value bytes 100, 1,000 and 4,000, ").contains("Write amplification rises (");
     assertThat(answer(designs, Goal.POINT, Map.of(), null).sentence())

@@ -49,7 +49,7 @@ class SweepSentenceTest {
   @Test
   void whatStaysTheSameComesLast() throws IOException {
     assertThat(sentence(1.1, 1.1, 1.1)).isEqualTo("With value-bytes 100, 1kB and 10,000, no change is shown."
-        + " The best at every point is leveled in mean space amplification;"
+        + " The best design stays leveled in mean space amplification;"
         + " there is no significant change in mean space amplification.");
   }
 
@@ -76,12 +76,12 @@ class SweepSentenceTest {
   }
 
   @Test
-  void anOlderRecordWithAnInterruptedCellClaimsNothingOfEveryPoint() throws IOException {
+  void anOlderRecordWithAnInterruptedCellClaimsNoSteadyLeader() throws IOException {
     List<Mark> interrupted = List.of(new Mark(MarkKind.PARTIAL, "interrupted"));
     RunRecord run = ChangedRuns.cells(spaces("value-bytes", List.of("100", "1000", "10000"), 1.1, 1.1, 1.1),
         cell -> cell.sweep().containsValue("10000") ? cell.withMarks(interrupted) : cell);
 
-    assertThat(sentence(run)).doesNotContain("every point");
+    assertThat(sentence(run)).doesNotContain("stays");
   }
 
   @Test
@@ -92,7 +92,8 @@ class SweepSentenceTest {
 
   @Test
   void aTieAloneIsNoChange() throws IOException {
-    assertThat(sentence(1.1, 1.1, 1.5)).doesNotContain("best");
+    assertThat(sentence(1.1, 1.1, 1.5)).doesNotContain("changes")
+        .contains("The best design stays leveled in mean space amplification (with ties)");
   }
 
   @Test
@@ -101,7 +102,36 @@ class SweepSentenceTest {
         cell -> ChangedRuns.tail(cell, cell.sweep().containsValue("1") ? 1_500_000 : 4_500_000));
 
     assertThat(new SweepSentence(run, List.of("threads")).of(List.of(Metric.READ_P99), List.of()))
-        .contains("appears to rise for leveled (1.50 and 4.50 ms)").contains("it takes 5 repeats");
+        .contains("appears to rise for leveled (1.50 and 4.50 ms)").contains("5 repeats would test it");
+  }
+
+  @Test
+  void anUndecidedDipIsNotHiddenByADecidedRise() throws IOException {
+    RunRecord run = ChangedRuns.cells(spaces("threads", List.of("1", "2", "4"), 3.3, 2.2, 3.4), cell ->
+        cell.design().equals("leveled") && cell.sweep().containsValue("1")
+            ? ChangedRuns.steadySpace(cell, 3.3, 1.5, 7)
+            : cell);
+
+    assertThat(sentence(run)).contains("appears to fall and then rise for leveled");
+  }
+
+  @Test
+  void aMetricThatWasAskedForHasItsValuesEvenIfItStays() throws IOException {
+    List<Metric> space = List.of(Metric.ENGINE_SPACE_MEAN);
+    RunRecord run = spaces("target", List.of("theirs", "ours"), 1.1, 1.1);
+
+    assertThat(new SweepSentence(run, List.of("target")).of(space, space)).isEqualTo("From ours to theirs, mean space"
+        + " amplification shows no significant change for leveled (1.10 and 1.10) and for bitcask (1.50 and 1.50)."
+        + " The best design stays leveled in mean space amplification.");
+  }
+
+  @Test
+  void oneMeasuredPointShowsNothing() throws IOException {
+    RunRecord run = spaces("threads", List.of("1", "2"), 1.1, 1.1);
+    RunRecord first = ChangedRuns.unsealed(run, run.provenance(), run.cells().stream()
+        .filter(cell -> cell.design().equals("leveled") == cell.sweep().containsValue("1")).toList());
+
+    assertThat(sentence(first)).isEqualTo("With threads 1 and 2, too few points have values to compare.");
   }
 
   @Test

@@ -98,9 +98,9 @@ final class AdviseCommand implements Callable<Integer> {
       description = "Requests per second that a node's engine serves. With a device, it rules out slower designs.")
   private @Nullable Double rate;
 
-  @Option(names = "--compression", paramLabel = "RATIO", converter = QuantityOptions.Ratio.class,
+  @Option(names = "--compression", paramLabel = "RATIO",
       description = WorkloadOptions.COMPRESSION + " Designs that can then use zstd.")
-  private @Nullable Double compression;
+  private @Nullable String compression;
 
   @Option(names = "--set", paramLabel = "KEY=VALUE",
       description = "Overrides one setting, as for run. Engine sizes are those of the real node.")

@@ -61,13 +61,6 @@ final class QuantityOptions {
     }
   }
 
-  static final class Ratio implements ITypeConverter<Double> {
-    @Override
-    public Double convert(String text) {
-      return parse(text, "×");
-    }
-  }
-
   static final class Bytes implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String text) {

@@ -97,7 +97,8 @@ public final class CommandSweep {
     List<String> texts = Planner.names(text);
     UserException.require(texts.size() > 1 && !texts.contains(""),
         OPTION + name + ": write two or more values, separated by commas, as in " + OPTION + "threads=1,4,16");
-    UserException.require(texts.stream().skip(1).noneMatch(value -> value.matches("0[0-9]+ ?[a-zA-Z%/]*")),
+    boolean hasSplitNumber = texts.stream().skip(1).anyMatch(value -> value.matches("0[0-9]+ ?[a-zA-Z%/]*"));
+    UserException.require(!hasSplitNumber || isSeparate,
         OPTION + name + "=" + text + ": commas separate the values, so write each number without commas");
     UserException.require(!name.matches("rate|memory|threads|data") || texts.stream().noneMatch(Key::isOff),
         OPTION + name + ": 0 leaves the choice to the run, so it is no point of a curve; leave it out");

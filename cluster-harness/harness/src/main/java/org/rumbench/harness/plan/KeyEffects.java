@@ -79,6 +79,8 @@ final class KeyEffects {
     points.stream().flatMap(point -> point.assignments().stream()).filter(each -> sweptOrigins.contains(each.origin()))
         .distinct().collect(Collectors.groupingBy(Assignment::origin, TreeMap::new, Collectors.toList()))
         .values().forEach(implied -> checkSwept(implied, catalogue, reasons));
+    // The user named the swept option, and not each setting that it implies.
+    reasons.keySet().removeIf(each -> sweptOrigins.contains(each.origin()));
     Map<String, Set<String>> keys = new LinkedHashMap<>();
     Set<String> partly = new LinkedHashSet<>();
     reasons.forEach((each, reason) -> {

@@ -39,11 +39,7 @@ public enum RunOption {
       case DEVICE -> Map.of(DeviceSettings.KEY, text);
       case VALUE_BYTES -> WorkloadOptions.ofValueBytes(whole(text, number(text, "B")));
       case READS -> WorkloadOptions.ofReads(text);
-      case COMPRESSION -> {
-        UserException.require(!text.matches("[a-zA-Z].*"), "--compression: '" + text + "' is not the ratio by which "
-            + "values compress, such as 2; a codec is the setting engine.*.compression");
-        yield WorkloadOptions.ofCompression(number(text, "×"));
-      }
+      case COMPRESSION -> WorkloadOptions.ofCompression(text);
       case DATA -> {
         UserException.require(!text.matches("[1-9][0-9]{0,3}"),
             "--data " + text + " would be bytes; add a unit, such as " + text + "MB");
@@ -65,7 +61,7 @@ public enum RunOption {
     return Map.of(isTrace ? TraceSettings.KEY : WorkloadSettings.SPEC, spec);
   }
 
-  private double number(String text, String unit) {
+  double number(String text, String unit) {
     try {
       return Units.parse(text, unit);
     } catch (IllegalArgumentException e) {

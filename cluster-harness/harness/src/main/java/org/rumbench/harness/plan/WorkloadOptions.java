@@ -29,7 +29,10 @@ public final class WorkloadOptions {
   }
 
   /// Cassandra prints the ratio as compressed over plain size.
-  public static Map<String, String> ofCompression(double ratio) {
+  public static Map<String, String> ofCompression(String text) {
+    UserException.require(!text.matches("[a-zA-Z].*"), "--compression: '" + text + "' is not the ratio by which values "
+        + "compress, such as 2; a codec is the setting engine.*.compression");
+    double ratio = RunOption.COMPRESSION.number(text, "×");
     double stored = Math.min(ratio, 1 / ratio);
     UserException.require(stored >= 0.05,
         "--compression " + ratio + ": write a ratio from 1 to 20, or its reciprocal from 0.05 to 1");

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.RunAnswer;
-import org.rumbench.harness.run.RunText;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.Studies;
@@ -55,9 +54,37 @@ class SweepAnswerTest {
     RunAnswer answer = answer(3,
         "--workload a --nodes 1 --sweep rate=1000,4000,16000,32000 --set max.seconds=1 --seconds 3" + ON_DISK);
 
-    assertThat(answer.sentence()).contains("read latency p99")
+    assertThat(answer.sentence()).containsPattern("ead latency p99 [a-z ]+ \\([0-9.*]+ ms with rate 1,000 and ")
         .contains("The offered rate is not sustained with rate 16,000 and 32,000.");
     assertThat(answer.warnings()).noneMatch(warning -> warning.summary().contains("rates differ"));
+  }
+
+  @Test
+  void aCrossedSweepBlamesTheKeyThatOverloads() throws IOException {
+    RunAnswer answer = answer(3, "--workload c --nodes 1 --threads 1 --sweep rate=300,55000 --set max.seconds=1"
+        + " --seconds 1 --sweep engine.leveled.blockBytes=4k,8k,16k" + ON_DISK.replace("4MB", "2MB"));
+
+    assertThat(answer.sentence()).contains("The offered rate is not sustained with rate 55,000.")
+        .doesNotContain("With rate 300 and 55,000, no change");
+  }
+
+  @Test
+  void theStudyOfDevicesHidesNoMetric() throws IOException {
+    RunAnswer answer = answer(0, "--workload c --nodes 1 --sweep device.readIops=1000,3000 --set max.seconds=3"
+        + " --rate 500 --seconds 4 --memory 1MiB" + ON_DISK.replace("leveled", "leveled,size-tiered"));
+
+    assertThat(answer.study()).isNotNull();
+    assertThat(answer.sentence()).contains("throughput rises for leveled (", " and for size-tiered (");
+  }
+
+  @Test
+  void largeBlocksLowerTheLoadAtBothNamedPoints() throws IOException {
+    RunAnswer answer = answer(0, LADDER.replace(" --set points=default", "")
+        + " --value-bytes 300 --reads 70% --data 3MB --memory 1MiB --set gauge.seconds=4 --seconds 8"
+        + " --sweep engine.*.blockBytes=4k,64k");
+
+    assertThat(answer.sentence()).containsPattern("^With block bytes 4k and 64k, modelled load[a-z ]* falls with "
+        + "default \\([^)]+\\) and with rate-limited \\(");
   }
 
   @Test

@@ -137,16 +137,24 @@ class CommandSweepTest {
         given.put(CommandSweep.keyOf(parts[0]), parts[1]);
         file.append("  %s: [%s]\n".formatted(parts[0], parts[1]));
       }
+      String source = "-Dseed=" + seed + "\n" + file;
       List<PlannedCell> ofFile;
-      List<PlannedCell> ofCommand;
       try {
         ofFile = planned(file.toString(), Map.of()).plan().cells();
+      } catch (UserException refusal) {
+        assertThatThrownBy(() -> planned(experiment, given), source.replace("%", "%%"))
+            .isInstanceOf(UserException.class);
+        continue;
+      }
+      List<PlannedCell> ofCommand;
+      try {
         ofCommand = planned(experiment, given).plan().cells();
       } catch (UserException refusal) {
+        // A file gets a notice instead.
+        assertThat(refusal).as(source).hasMessageContaining("would have no effect");
         continue;
       }
       planned++;
-      String source = "-Dseed=" + seed + "\n" + file;
       assertThat(ofCommand).as(source).hasSameSizeAs(ofFile);
       for (int index = 0; index < ofFile.size(); index++) {
         assertThat(ofCommand.get(index).configuration().texts()).as(source)
@@ -180,6 +188,22 @@ class CommandSweepTest {
         .containsAll(values(planned(TREES, Map.of("engine.*.memtableBytes", "64m")), "workload.records"));
     assertThat(again(rerun, rerun.plan().base().texts()).plan().cells()).isEqualTo(rerun.plan().cells());
     assertThat(again(run, run.plan().base().texts()).plan().cells()).isEqualTo(run.plan().cells());
+  }
+
+  @Test
+  void aRerunKeepsValuesWithLeadingZeros() throws IOException {
+    Map<String, String> given = Map.of("sweep.value-bytes", "512,1,024", "sweep.separately", "true");
+
+    assertThat(values(PlannedRun.of("tour", EXPERIMENTS, given), "workload.ycsb.fieldlength"))
+        .containsOnly("512", "1", "24");
+  }
+
+  @Test
+  void theSettingsThatAnOptionImpliesGetNoNotice() {
+    Map<String, String> given = Map.of("workload.spec", "c", "sweep.value-bytes", "64,1024");
+
+    assertThat(PlannedRun.of(AdHocExperiment.NAME, EXPERIMENTS, given).plan().notices())
+        .noneMatch(notice -> notice.contains("workload.update"));
   }
 
   private PlannedRun again(PlannedRun run, Map<String, String> recorded) throws IOException {

@@ -60,7 +60,8 @@ class RocksdbSweepTest {
     new ExperimentRun(CHECKOUT, "test", told).run("your-rocksdb", given, out);
 
     RunAnswer answer = RunAnswer.of(RunStore.load(out).record(), List.of());
-    assertThat(answer.sentence()).startsWith("With block_size=1k and block_size=256k, ").contains("rocksdb-leveled");
+    assertThat(answer.sentence()).startsWith("From block_size=1k to block_size=256k, ")
+        .containsPattern("(rise|fall)s?[^;]* for rocksdb-leveled \\([0-9,.*]+ and ");
     assertThat(answer.table().isOfBaselines()).isTrue();
   }
 }

@@ -205,7 +205,7 @@ class YourRocksdbTest {
   @ParameterizedTest
   @CsvSource({"2, 0.5000", "0.13, 0.8700", "1, 0.0000", "20, 0.9500", "0.05, 0.9500"})
   void compressionIsARatioOrItsReciprocal(double ratio, String compressibility) {
-    assertThat(WorkloadOptions.ofCompression(ratio)).containsValue(compressibility);
+    assertThat(WorkloadOptions.ofCompression(Double.toString(ratio))).containsValue(compressibility);
   }
 
   @Test
