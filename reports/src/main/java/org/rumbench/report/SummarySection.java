@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.FileReads;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
@@ -69,7 +70,11 @@ final class SummarySection {
     Table table = new Table("Read amplification per scan, on all replicas", List.of("design", "file reads", "bytes"));
     view.summaries().stream().filter(summary -> summary.estimate(Metric.SCAN_FILE_READS).isPresent())
         .forEach(summary -> table.rowOf(rowName(summary, metrics), values(summary, metrics)));
-    return table.isEmpty() ? "" : table.html();
+    List<String> uncounted = view.summaries().stream().filter(summary -> !FileReads.countScans(summary.shown()))
+        .map(CellSummary::design).distinct().toList();
+    String note = uncounted.isEmpty() ? ""
+        : Page.paragraph("note", "The reads of scans are not counted by " + String.join(", ", uncounted) + ".");
+    return table.isEmpty() ? "" : table.html() + note;
   }
 
   private static String replicas(View view) {

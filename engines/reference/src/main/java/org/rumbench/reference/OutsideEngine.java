@@ -475,11 +475,11 @@ final class OutsideEngine implements StorageEngine {
       throw new UnsupportedOperationException("this engine has no ordered scan");
     }
     if (snapshot == null) {
-      return opened(from, to, KeyPredicate.ALL, nowMillis, null);
+      return opened(from, to, KeyPredicate.ALL, purpose, nowMillis, null);
     }
     OutsideStore.View view = own(snapshot).enter();
     try {
-      return opened(from, to, KeyPredicate.ALL, nowMillis, view);
+      return opened(from, to, KeyPredicate.ALL, purpose, nowMillis, view);
     } finally {
       own(snapshot).leave();
     }
@@ -487,11 +487,11 @@ final class OutsideEngine implements StorageEngine {
 
   @Override
   public Cursor entries(KeyPredicate wanted, IoPurpose purpose) {
-    return opened(null, null, wanted, Long.MIN_VALUE, null);
+    return opened(null, null, wanted, purpose, Long.MIN_VALUE, null);
   }
 
   private Cursor opened(
-      @Nullable DirectBuffer from, @Nullable DirectBuffer to, KeyPredicate wanted, long nowMillis,
+      @Nullable DirectBuffer from, @Nullable DirectBuffer to, KeyPredicate wanted, IoPurpose purpose, long nowMillis,
       OutsideStore.@Nullable View view) {
     boolean isEmpty =
         to != null
@@ -499,7 +499,8 @@ final class OutsideEngine implements StorageEngine {
                 || (from != null && KeyOrder.compare(from, 0, from.capacity(), to, 0, to.capacity()) >= 0));
     byte[] first = from == null || from.capacity() == 0 ? null : bytes(from, 0, from.capacity());
     byte[] last = to == null ? null : bytes(to, 0, to.capacity());
-    OutsideStore.Walk walk = isEmpty ? null : store.walk(first, last, view);
+    OutsideStore.Walk walk = isEmpty ? null
+        : purpose == IoPurpose.SCAN ? store.scan(first, last, view) : store.walk(first, last, view);
     OutsideCursor cursor = new OutsideCursor(this, walk, wanted, nowMillis);
     cursors.add(cursor);
     return cursor;

@@ -92,6 +92,11 @@ public interface OutsideStore {
   /// is above `from`.
   Walk walk(byte @Nullable [] from, byte @Nullable [] to, @Nullable View view);
 
+  /// As [#walk], for a client's scan; an engine that counts its reads keeps these apart from sweeps and repairs.
+  default Walk scan(byte @Nullable [] from, byte @Nullable [] to, @Nullable View view) {
+    return walk(from, to, view);
+  }
+
   // ---- background work
 
   /// Moves what is in memory to disk; returns when it is durable.

@@ -43,10 +43,10 @@ public final class FileReads {
         .mapToDouble(sum -> sum / (double) read.pointReads()).findFirst();
   }
 
-  /// A count of the ledger per scan of the client, over the same window; empty without any, and for external engines.
+  /// A count of the ledger per scan of the client, over the same window; empty without any, or unless [#countScans].
   static OptionalDouble perScan(Cell cell, ToLongFunction<LedgerRow> count) {
     Amplification window = cell.comparable(Layer.ENGINE).orElse(null);
-    if (window == null || cell.hasMark(MarkKind.OWN_COUNTERS)) {
+    if (window == null || !countScans(cell)) {
       return OptionalDouble.empty();
     }
     long scans = cell.phases().stream()
@@ -56,6 +56,23 @@ public final class FileReads {
         .filter(each -> each.operation().equals(SCAN)).mapToLong(OperationCount::successful).sum();
     return sum(cell, window, row -> row.purpose().equals(SCAN), count).stream()
         .filter(_ -> scans > 0).mapToDouble(sum -> sum / (double) scans).findFirst();
+  }
+
+  /// Whether the ledger has what scans read. An external engine says so in its account; RocksDB's older runs do not.
+  public static boolean countScans(Cell cell) {
+    return isAccounted(cell, "of every scan");
+  }
+
+  private static boolean isAccounted(Cell cell, String words) {
+    return cell.marks().stream().filter(mark -> mark.kind() == MarkKind.OWN_COUNTERS)
+        .allMatch(mark -> mark.reason().contains(words));
+  }
+
+  /// As [#perScan] for bytes; empty if they lack the alignment of direct reads, which the kernel's count includes.
+  static OptionalDouble bytesPerScan(Cell cell) {
+    return omitAlignment(cell) && !isAccounted(cell, "of every scan by the kernel")
+        ? OptionalDouble.empty()
+        : perScan(cell, LedgerRow::readRequestedBytes);
   }
 
   /// File reads per scan of one replica, as those of a get are; empty for a cluster that did not count its replicas'
@@ -104,7 +121,7 @@ public final class FileReads {
   }
 
   /// Whether the bytes are an external engine's count of direct reads, which lacks the whole pages that ours count.
-  static boolean omitAlignment(Cell cell) {
+  public static boolean omitAlignment(Cell cell) {
     return cell.hasMark(MarkKind.OWN_COUNTERS) && cell.storage().equals("direct-reads");
   }
 

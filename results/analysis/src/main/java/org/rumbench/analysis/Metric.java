@@ -296,7 +296,7 @@ public final class Metric {
   /// File bytes read by a scan.
   public static final Metric SCAN_FILE_BYTES = core("scan-file-bytes", MetricFamily.SCAN_BYTES,
       "Read amplification, engine: file bytes per scan", "B", LOWER, COUNT,
-      cell -> FileReads.perScan(cell, LedgerRow::readRequestedBytes));
+      FileReads::bytesPerScan);
   /// CPU time of the JIT compiler's threads.
   public static final Metric JIT_CPU = core("jit-cpu", MetricFamily.OTHER,
       "JIT compiler CPU time", "s", Direction.NONE, TIMED, Phase.RUN, CellValues::compilerSeconds);

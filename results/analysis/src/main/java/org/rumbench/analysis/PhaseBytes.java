@@ -34,12 +34,13 @@ public final class PhaseBytes {
         Direction.LOWER, MetricKind.COUNT).inPhase(phase);
   }
 
-  /// An external engine does not count what its scans read.
+  /// Most external engines do not count what their scans read.
   private static boolean countsAllReads(Cell cell, String phase) {
     boolean hasScans = cell.phase(phase).stream().flatMap(each -> each.operations().stream())
         .anyMatch(count -> count.operation().equals("SCAN"));
     return !cell.hasMark(MarkKind.OWN_COUNTERS)
-        || (!hasScans && FileReads.areDescribed(cell) && !FileReads.omitAlignment(cell));
+        || ((!hasScans || FileReads.countScans(cell)) && FileReads.areDescribed(cell)
+            && !FileReads.omitAlignment(cell));
   }
 
   private static OptionalDouble perOperation(Cell cell, String phase, ToLongFunction<LedgerTotal> bytes) {

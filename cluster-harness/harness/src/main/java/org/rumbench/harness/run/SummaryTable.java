@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.FileReads;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.Metric;
@@ -113,6 +114,10 @@ public final class SummaryTable {
     List<Metric> metrics = columns.stream().map(Column::metric).toList();
     columns.stream().filter(column -> !column.meaning.isEmpty())
         .forEach(column -> notes.add(column.name + ": " + column.meaning));
+    if (metrics.contains(Metric.SCAN_FILE_READS)) {
+      summaries.stream().filter(summary -> !FileReads.countScans(summary.shown()))
+          .forEach(summary -> notes.add(summary.design() + " does not count the reads of its scans"));
+    }
     add(List.of("cell"), columns.stream().map(column -> column.name + " "));
     summaries.forEach(summary -> add(List.of(name(summary)), metrics.stream().map(metric -> value(summary, metric))));
     if (metrics.contains(Metric.RUN_THROUGHPUT) || metrics.contains(Metric.REPLICA_READ_P50)) {

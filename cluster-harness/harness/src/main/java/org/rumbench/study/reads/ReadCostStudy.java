@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.FileReads;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Share;
@@ -65,10 +65,9 @@ public final class ReadCostStudy implements Study {
     }
   }
 
-  /// External engines do not tell the reads of scans from others.
   @Override
   public Optional<Probe> open(StudyContext context) {
-    if (!ON.in(context.settings()) || Engines.named(context.cell().design(), context.settings()).isOutside()) {
+    if (!ON.in(context.settings())) {
       return Optional.empty();
     }
     return Optional.of(new Probe() {
@@ -82,7 +81,7 @@ public final class ReadCostStudy implements Study {
   @Override
   public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
     List<Phase> phases = cell.phases().stream().filter(Phase::isMeasured).toList();
-    if (phases.size() != observations.getOrDefault(PHASES, -1.0)) {
+    if (phases.size() != observations.getOrDefault(PHASES, -1.0) || !FileReads.countScans(cell)) {
       return List.of();
     }
     double requests = (double) phases.getLast().operations().stream()
@@ -90,8 +89,9 @@ public final class ReadCostStudy implements Study {
     List<LedgerRow> rows = cell.ledger().stream()
         .filter(section -> section.layer() == Layer.ENGINE && section.window().equals(phases.getLast().name()))
         .flatMap(section -> section.rows().stream()).filter(row -> PURPOSES.contains(row.purpose())).toList();
-    return List.of(new MetricValue(READS, rows.stream().mapToLong(LedgerRow::readCalls).sum() / requests),
-        new MetricValue(BYTES, rows.stream().mapToLong(LedgerRow::readRequestedBytes).sum() / requests));
+    MetricValue reads = new MetricValue(READS, rows.stream().mapToLong(LedgerRow::readCalls).sum() / requests);
+    MetricValue bytes = new MetricValue(BYTES, rows.stream().mapToLong(LedgerRow::readRequestedBytes).sum() / requests);
+    return FileReads.omitAlignment(cell) ? List.of(reads) : List.of(reads, bytes);
   }
 
   @Override

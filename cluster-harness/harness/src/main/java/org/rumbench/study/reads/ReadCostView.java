@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.FileReads;
 import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
@@ -55,7 +56,10 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
     if (summary.marks().contains(MarkKind.OVER_BUDGET)) {
       return Optional.of("needs more memory");
     }
-    return summary.estimate(READS).isPresent() ? Optional.empty() : Optional.of(UNMEASURED);
+    if (summary.estimate(READS).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(FileReads.countScans(summary.shown()) ? UNMEASURED : "does not count these reads");
   }
 
   private List<CellSummary> ranked(String point) {
@@ -72,7 +76,8 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
     }
     boolean isLeast = ranked(point).size() > 1 && Leaders.unbeaten(READS, ranked(point)).contains(summary);
     return new StudyView.Tile(isLeast ? design : "", Units.number(reads(summary)),
-        Units.format(summary.median(ReadCostStudy.BYTES), "B", Units::number));
+        summary.estimate(BYTES).map(bytes -> Units.format(bytes.median(), "B", Units::number))
+            .orElse("bytes not counted"));
   }
 
   private String obstacles() {

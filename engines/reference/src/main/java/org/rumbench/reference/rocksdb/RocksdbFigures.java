@@ -21,16 +21,18 @@ import org.rumbench.storage.IoPurpose;
 /// @param database      whose figures
 /// @param configuration with its statistics, which count from opening on
 /// @param reads         what its point reads touch
+/// @param scans         what its scans read
 /// @param files         its directory
 /// @param tableBytes    the most that [#compactionBytes] has returned
 /// @param listed        the latest result of [#liveTables]
 record RocksdbFigures(
-    RocksDB database, RocksdbConfiguration configuration, SampledReads reads, OwnFiles files, AtomicLong tableBytes,
-    AtomicReference<LiveTables> listed) {
+    RocksDB database, RocksdbConfiguration configuration, SampledReads reads, ScanReads scans, OwnFiles files,
+    AtomicLong tableBytes, AtomicReference<LiveTables> listed) {
   private static final String COUNTERS =
       "'s own tickers: WAL_FILE_BYTES, FLUSH_WRITE_BYTES, COMPACT_WRITE_BYTES and COMPACT_READ_BYTES (blob files "
-          + "included), BLOB_DB_GC_BYTES_RELOCATED; point reads by its PerfContext for one read in 16, blob files included; "
-          + "what scans read and the manifest are left out; space is the lengths of its files, "
+          + "included), BLOB_DB_GC_BYTES_RELOCATED; point reads by its PerfContext for one read in 16, blob files included; ";
+  private static final String OMISSIONS =
+      "; the reads of repairs and the manifest are left out; space is the lengths of its files, "
           + "without manifest and info log";
   /// They grow with the age of a store and not with its data, so a small store would have no steady space.
   static final Pattern GROWING_FILES = Pattern.compile("MANIFEST-.*|LOG.*");
@@ -132,9 +134,11 @@ record RocksdbFigures(
     rows.wrote(IoPurpose.GARBAGE_COLLECTION, ticker(TickerType.BLOB_DB_GC_NUM_KEYS_RELOCATED), Math.max(0, written - compacted), 0);
     SampledReads.Sums sums = reads.of(pointReads);
     rows.read(IoPurpose.USER_READ, sums.fileReads(), sums.fileBytes());
+    scans.addTo(rows);
     rows.read(IoPurpose.READ_BEFORE_WRITE, reads.fileReadsBeforeWrites.sum(), reads.fileBytesBeforeWrites.sum());
     String settings = configuration.settings(files);
     return new OwnAccount(rows.snapshot(files.spaceWithout(GROWING_FILES, liveTables().bytesByName())),
-        "RocksDB " + RocksDB.rocksdbVersion() + COUNTERS + configuration.noticesText(), settings);
+        "RocksDB " + RocksDB.rocksdbVersion() + COUNTERS + scans.source() + OMISSIONS + configuration.noticesText(),
+        settings);
   }
 }

@@ -34,6 +34,7 @@ final class RocksdbStore implements OutsideStore {
   private final RocksdbConfiguration configuration;
   private final RocksDB database;
   private final SampledReads reads;
+  private final ScanReads scans;
   private final RocksdbFigures figures;
   private final WriteBatch batch = new WriteBatch();
   private final OwnFiles files;
@@ -61,8 +62,10 @@ final class RocksdbStore implements OutsideStore {
     this.files = files;
     this.writeback = new WalWriteback(files, writebackBytes, files::startWriteback);
     this.reads = new SampledReads(configuration.chosen.hasFilters);
+    this.scans = new ScanReads(database, configuration.options.useDirectReads()
+        && !files.newestText("OPTIONS-").contains("max_auto_readahead_size=0"));
     this.figures = new RocksdbFigures(
-        database, configuration, reads, files, new AtomicLong(), new AtomicReference<>(LiveTables.UNKNOWN));
+        database, configuration, reads, scans, files, new AtomicLong(), new AtomicReference<>(LiveTables.UNKNOWN));
   }
 
   /// Opens or recovers the database in `files`.
@@ -259,6 +262,11 @@ final class RocksdbStore implements OutsideStore {
       bounded.close();
       bound.close();
     });
+  }
+
+  @Override
+  public Walk scan(byte @Nullable [] from, byte @Nullable [] to, @Nullable View view) {
+    return scans.counted(walk(from, to, view));
   }
 
   // ---- background work

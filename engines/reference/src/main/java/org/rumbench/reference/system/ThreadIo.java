@@ -2,6 +2,8 @@ package org.rumbench.reference.system;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -51,6 +53,11 @@ public final class ThreadIo {
         throw new DeviceException("read " + SOURCE, e);
       }
     }
+  }
+
+  /// Whether this system has the count.
+  public static boolean isAvailable() {
+    return Files.isReadable(Path.of(SOURCE));
   }
 
   /// Begins to count this thread; pairs may nest.

@@ -1,0 +1,51 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.MissingValue;
+import org.rumbench.result.Cell;
+import org.rumbench.study.BuiltInRun;
+
+/// A run has the file reads of RocksDB's scans, and says why it lacks those of another external engine.
+@Tag("deep")
+@EnabledOnOs(OS.LINUX)
+final class ExternalScansTest {
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource({"engine, direct-reads", "embedded, channel"})
+  void rocksdbHasAValueAndSqliteAReason(String target, String storage) throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("scans.yaml"), """
+        name: scans
+        designs: [rocksdb-leveled, sqlite]
+        settings:
+          floor: false
+          reads.report: true
+          engine.rocksdb-leveled: {memtableBytes: 128k, blockCacheBytes: 0}
+          workload: {spec: e, records: 2000, update: whole-record}
+        phases:
+          - {name: run, arrival: uniform, rate: 100, seconds: 1, mix: scan=1}
+        """);
+    BuiltInRun run = BuiltInRun.of(directory, "scans.yaml", "target=" + target, "storage=" + storage);
+
+    List<CellSummary> summaries = CellSummary.of(run.stored().record());
+    Cell rocksdb = summaries.getFirst().shown();
+    assertThat(Metric.SCAN_FILE_READS.of(rocksdb).orElseThrow()).isBetween(3.0, 300.0);
+    assertThat(Metric.SCAN_FILE_BYTES.of(rocksdb).orElseThrow()).isGreaterThan(30_000);
+    assertThat(Metric.SCAN_FILE_READS.of(summaries.getLast().shown())).isEmpty();
+    assertThat(MissingValue.reason(Metric.SCAN_FILE_READS, summaries.getLast())).hasValue("not counted");
+    assertThat(run.view().finding()).contains("sqlite does not count these reads").doesNotContain("rocksdb");
+  }
+}
