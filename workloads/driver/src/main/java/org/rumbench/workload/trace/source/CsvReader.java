@@ -18,6 +18,7 @@ final class CsvReader implements SourceReader {
   private static final Set<String> GETS = Set.of("GET", "READ", "GET_LEASE");
   private static final Set<String> PUTS = Set.of("PUT", "SET", "WRITE", "INSERT", "UPDATE", "SET_LEASE");
   private static final Set<String> DELETES = Set.of("DELETE", "DEL");
+  private static final String SCAN = "SCAN";
   private static final int MAX_OP_COUNT = 1_000_000;
   private static final long SECOND_MICROS = 1_000_000;
   private static final Pattern DECIMAL = Pattern.compile("\\d{1,19}(\\.\\d{1,30})?");
@@ -82,14 +83,15 @@ final class CsvReader implements SourceReader {
     line.splitCsv(header.separator());
     header.requireColumns(line);
     String name = line.upperCase(operation);
-    if (!GETS.contains(name) && !PUTS.contains(name) && !DELETES.contains(name)) {
+    if (!GETS.contains(name) && !PUTS.contains(name) && !DELETES.contains(name) && !name.equals(SCAN)) {
       if (header.matches(line)) {
         return;
       }
       throw new IllegalArgumentException(
-          "op is " + line.quoted(operation) + "; expected get, read, put, set, write, insert, update, delete or del");
+          "op is " + line.quoted(operation)
+              + "; expected get, read, put, set, write, insert, update, delete, del or scan");
     }
-    int valueBytes = line.length(size) == 0 && !PUTS.contains(name) ? -1 : (int) line.number(size, "size", TraceWriter.MAX_VALUE_BYTES);
+    int amount = size(line, name);
     int keyBytes = (int) optional(line, keySize, "key_size", TraceWriter.MAX_KEY_BYTES);
     long times = count == MISSING ? 1 : line.number(count, "op_count", MAX_OP_COUNT);
     long ttlMillis = ttl.index == MISSING || line.length(ttl.index) == 0 ? 0 : Math.ceilDiv(micros(line, ttl), 1_000);
@@ -106,7 +108,7 @@ final class CsvReader implements SourceReader {
       mapper.note("dropped: row with op_count 0");
     } else if (mapper.select(0, line.bytes, line.from(key), line.to(key), keyBytes)) {
       for (long i = 0; i < times; i++) {
-        map(mapper, name, hitCount > 0 ? i < hitCount : valueBytes > 0, valueBytes, ttlMillis);
+        map(mapper, name, hitCount > 0 ? i < hitCount : amount > 0, amount, ttlMillis);
       }
     }
   }
@@ -149,23 +151,34 @@ final class CsvReader implements SourceReader {
     return column == MISSING || line.length(column) == 0 ? 0 : line.number(column, name, max);
   }
 
-  /// `valueBytes` is negative if the row has none.
-  private void map(OperationMapper mapper, String name, boolean isHit, int valueBytes, long ttlMillis) {
+  /// The records of a scan, or the bytes of a value; negative if the row has none.
+  private int size(Line line, String name) {
+    if (name.equals(SCAN)) {
+      return (int) line.number(size, "size, the records of a scan,", 1, ImportOptions.MAX_SCAN_LENGTH);
+    }
+    boolean isAbsent = line.length(size) == 0 && !PUTS.contains(name);
+    return isAbsent ? -1 : (int) line.number(size, "size", TraceWriter.MAX_VALUE_BYTES);
+  }
+
+  /// `amount` is the row's [#size(Line, String)].
+  private void map(OperationMapper mapper, String name, boolean isHit, int amount, long ttlMillis) {
     if (name.endsWith("_LEASE")) {
       mapper.note(name.startsWith("GET") ? "mapped: GET_LEASE to get" : "mapped: SET_LEASE to put");
     }
     if (PUTS.contains(name)) {
-      mapper.put(valueBytes, ttlMillis);
+      mapper.put(amount, ttlMillis);
+    } else if (name.equals(SCAN)) {
+      mapper.scan(amount);
     } else if (DELETES.contains(name)) {
       if (isCache) {
         mapper.delete();
       } else {
         mapper.deleteExisting();
       }
-    } else if (valueBytes < 0) {
+    } else if (amount < 0) {
       mapper.get();
     } else if (isHit) {
-      mapper.hit(valueBytes);
+      mapper.hit(amount);
     } else {
       mapper.miss();
     }

@@ -151,13 +151,18 @@ final class Line {
 
   /// A whole number from 0 to `max`; `name` is for the error message.
   long number(int field, String name, long max) {
+    return number(field, name, 0, max);
+  }
+
+  /// `min` is not negative.
+  long number(int field, String name, long min, long max) {
     long value = digits(from(field), to(field));
     if (value < 0) {
       value = wholeDecimal(text(field));
     }
-    if (value < 0 || value > max) {
+    if (value < min || value > max) {
       throw new IllegalArgumentException(
-          name + " is " + quoted(field) + "; expected a whole number from 0 to " + max);
+          name + " is " + quoted(field) + "; expected a whole number from " + min + " to " + max);
     }
     return value;
   }

@@ -32,6 +32,31 @@ class ReaderPropertiesTest {
   private static final List<String> CACHELIB_COLUMNS =
       List.of("op_time", "key", "key_size", "op", "op_count", "size", "ttl", "usecase");
 
+  /// The put gives both traces the size of the records that they assume.
+  @Test
+  void scansAsCsvAndAsYcsbOutputGiveTheSameTrace() {
+    Seeds.of(20).forEach(seed -> {
+      var random = new SplittableRandom(seed);
+      var csv = new StringBuilder("op,key,size\nput,first,3\n");
+      var ycsb = new StringBuilder("INSERT usertable first [ field0=abc ]\n");
+      for (int i = 0; i < 200; i++) {
+        String key = "user" + random.nextInt(50);
+        if (random.nextInt(5) == 0) {
+          csv.append("delete," + key + ",\n");
+          ycsb.append("DELETE usertable " + key + "\n");
+        }
+        int records = i == 0 ? ImportOptions.MAX_SCAN_LENGTH : random.nextInt(1, 100);
+        csv.append("scan," + key + "," + records + "\n");
+        ycsb.append("SCAN usertable " + key + " " + records + " [ <all fields>]\n");
+      }
+      Trace ofCsv = imported(csv.toString());
+      Trace ofYcsb = imported(ycsb.toString());
+      assertThat(operations(ofCsv)).as("seed %d", seed).isEqualTo(operations(ofYcsb))
+          .filteredOn(operation -> operation.startsWith("SCAN")).hasSize(200);
+      assertThat(Imports.preloaded(ofCsv)).as("seed %d", seed).isNotEmpty().isEqualTo(Imports.preloaded(ofYcsb));
+    });
+  }
+
   @ParameterizedTest
   @EnumSource
   void readsBackWhatWasWritten(SourceFormat format) {

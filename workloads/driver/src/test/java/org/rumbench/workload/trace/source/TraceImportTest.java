@@ -208,6 +208,12 @@ class TraceImportTest {
       op,key,size~put,1.23457E+17,1             | a spreadsheet has rounded the key
       op;key;size;ttl~put;a;1;3.600             | may have a thousands separator
       op,key,size~put,a,                        | line 2: size is ''
+      op,key,size~scan,a,                       | line 2: size, the records of a scan, is ''; expected a whole number
+      op,key,size~scan,a,0                      | is '0'; expected a whole number from 1 to
+      op,key,size~scan,a,-3                     | is '-3'; expected a whole number from 1 to
+      op,key,size~scan,a,2.5                    | is '2.5'; expected a whole number from 1 to
+      op,key,size~scan,a,67108864               | is '67108864'; expected a whole number from 1 to
+      op,key,size~seek,a,1                      | delete, del or scan
       time,op,key,size~1750000000000,get,a,     | unless the column's name ends in _ms or _us
       time,op,key,size~1.75E+09,get,a,          | with all its digits
       1 REST.GET.OBJECT 8d4f 1056 0 1055        | an IBM object-store trace; convert it to CSV
