@@ -30,7 +30,8 @@ record RocksdbFigures(
     AtomicLong tableBytes, AtomicReference<LiveTables> listed) {
   private static final String COUNTERS =
       "'s own tickers: WAL_FILE_BYTES, FLUSH_WRITE_BYTES, COMPACT_WRITE_BYTES and COMPACT_READ_BYTES (blob files "
-          + "included), BLOB_DB_GC_BYTES_RELOCATED; point reads by its PerfContext for one read in 16, blob files included; ";
+          + "included), BLOB_DB_GC_BYTES_RELOCATED; point reads by its PerfContext for one read in 16, "
+          + "blob files included; ";
   private static final String OMISSIONS =
       "; the reads of repairs and the manifest are left out; space is the lengths of its files, "
           + "without manifest and info log";
