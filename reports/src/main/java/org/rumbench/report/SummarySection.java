@@ -73,7 +73,7 @@ final class SummarySection {
     List<String> uncounted = view.summaries().stream().filter(summary -> !FileReads.countScans(summary.shown()))
         .map(CellSummary::design).distinct().toList();
     String note = uncounted.isEmpty() ? ""
-        : Page.paragraph("note", "The reads of scans are not counted by " + String.join(", ", uncounted) + ".");
+        : Page.paragraph("note", "No reads of scans were counted by " + String.join(", ", uncounted) + ".");
     return table.isEmpty() ? "" : table.html() + note;
   }
 

@@ -58,21 +58,15 @@ public final class FileReads {
         .filter(_ -> scans > 0).mapToDouble(sum -> sum / (double) scans).findFirst();
   }
 
-  /// Whether the ledger has what scans read. An external engine says so in its account; RocksDB's older runs do not.
+  /// Whether the ledger has what scans read; the zeros of an external engine are no measurement.
   public static boolean countScans(Cell cell) {
-    return isAccounted(cell, "of every scan");
+    return !cell.hasMark(MarkKind.OWN_COUNTERS) || cell.ledger().stream().flatMap(each -> each.rows().stream())
+        .anyMatch(row -> row.purpose().equals(SCAN) && row.readCalls() > 0);
   }
 
-  private static boolean isAccounted(Cell cell, String words) {
-    return cell.marks().stream().filter(mark -> mark.kind() == MarkKind.OWN_COUNTERS)
-        .allMatch(mark -> mark.reason().contains(words));
-  }
-
-  /// As [#perScan] for bytes; empty if they lack the alignment of direct reads, which the kernel's count includes.
+  /// As [#perScan] for bytes; empty if they may lack the alignment of direct reads.
   static OptionalDouble bytesPerScan(Cell cell) {
-    return omitAlignment(cell) && !isAccounted(cell, "of every scan by the kernel")
-        ? OptionalDouble.empty()
-        : perScan(cell, LedgerRow::readRequestedBytes);
+    return omitAlignment(cell) ? OptionalDouble.empty() : perScan(cell, LedgerRow::readRequestedBytes);
   }
 
   /// File reads per scan of one replica, as those of a get are; empty for a cluster that did not count its replicas'

@@ -116,7 +116,7 @@ public final class SummaryTable {
         .forEach(column -> notes.add(column.name + ": " + column.meaning));
     if (metrics.contains(Metric.SCAN_FILE_READS)) {
       summaries.stream().filter(summary -> !FileReads.countScans(summary.shown()))
-          .forEach(summary -> notes.add(summary.design() + " does not count the reads of its scans"));
+          .forEach(summary -> notes.add(summary.design() + " counted no reads of its scans"));
     }
     add(List.of("cell"), columns.stream().map(column -> column.name + " "));
     summaries.forEach(summary -> add(List.of(name(summary)), metrics.stream().map(metric -> value(summary, metric))));

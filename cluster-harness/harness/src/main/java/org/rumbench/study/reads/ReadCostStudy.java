@@ -14,6 +14,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerRow;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
@@ -81,7 +82,7 @@ public final class ReadCostStudy implements Study {
   @Override
   public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
     List<Phase> phases = cell.phases().stream().filter(Phase::isMeasured).toList();
-    if (phases.size() != observations.getOrDefault(PHASES, -1.0) || !FileReads.countScans(cell)) {
+    if (phases.size() != observations.getOrDefault(PHASES, -1.0) || !isCounted(cell, phases.getLast())) {
       return List.of();
     }
     double requests = (double) phases.getLast().operations().stream()
@@ -92,6 +93,16 @@ public final class ReadCostStudy implements Study {
     MetricValue reads = new MetricValue(READS, rows.stream().mapToLong(LedgerRow::readCalls).sum() / requests);
     MetricValue bytes = new MetricValue(BYTES, rows.stream().mapToLong(LedgerRow::readRequestedBytes).sum() / requests);
     return FileReads.omitAlignment(cell) ? List.of(reads) : List.of(reads, bytes);
+  }
+
+  /// An external engine may count the reads of its gets, of its scans, or of neither.
+  private static boolean isCounted(Cell cell, Phase phase) {
+    return !cell.hasMark(MarkKind.OWN_COUNTERS) || phase.operations().stream().allMatch(count ->
+        switch (count.operation()) {
+          case "SCAN" -> FileReads.countScans(cell);
+          case "READ" -> FileReads.areDescribed(cell);
+          default -> true;
+        });
   }
 
   @Override

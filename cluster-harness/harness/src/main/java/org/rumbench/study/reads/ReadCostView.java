@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.FileReads;
 import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
@@ -59,7 +58,7 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
     if (summary.estimate(READS).isPresent()) {
       return Optional.empty();
     }
-    return Optional.of(FileReads.countScans(summary.shown()) ? UNMEASURED : "does not count these reads");
+    return Optional.of(summary.marks().contains(MarkKind.OWN_COUNTERS) ? "counted no such reads" : UNMEASURED);
   }
 
   private List<CellSummary> ranked(String point) {

@@ -33,7 +33,7 @@ final class ScanReads {
     this.kernel = hasOwnReadAhead && ThreadIo.isAvailable() ? new ThreadIo() : null;
   }
 
-  /// For the account. Analysis takes the words "of every scan" to mean that scans were counted.
+  /// For the account.
   String source() {
     if (kernel != null) {
       return "file reads of every scan by the kernel's count for its thread";

@@ -43,9 +43,13 @@ final class ExternalScansTest {
     List<CellSummary> summaries = CellSummary.of(run.stored().record());
     Cell rocksdb = summaries.getFirst().shown();
     assertThat(Metric.SCAN_FILE_READS.of(rocksdb).orElseThrow()).isBetween(3.0, 300.0);
-    assertThat(Metric.SCAN_FILE_BYTES.of(rocksdb).orElseThrow()).isGreaterThan(30_000);
+    if (storage.equals("channel")) {
+      assertThat(Metric.SCAN_FILE_BYTES.of(rocksdb).orElseThrow()).isGreaterThan(30_000);
+    } else {
+      assertThat(Metric.SCAN_FILE_BYTES.of(rocksdb)).isEmpty();
+    }
     assertThat(Metric.SCAN_FILE_READS.of(summaries.getLast().shown())).isEmpty();
     assertThat(MissingValue.reason(Metric.SCAN_FILE_READS, summaries.getLast())).hasValue("not counted");
-    assertThat(run.view().finding()).contains("sqlite does not count these reads").doesNotContain("rocksdb");
+    assertThat(run.view().finding()).contains("sqlite counted no such reads").doesNotContain("rocksdb");
   }
 }
