@@ -7,6 +7,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.Metric;
 import org.rumbench.result.CellMethod;
 import org.rumbench.result.GoldenRun;
+import org.rumbench.result.PointValues;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoreRole;
@@ -84,6 +87,17 @@ class GoldenRunCommandsTest {
     assertThat(RunStore.load(run).record().cells()).map(cell -> cell.workload().method()).hasSize(12)
         .doesNotContainNull()
         .startsWith(new CellMethod(StoreRole.OWN, 0, 0, 1.020006661317427, false, 0, false, List.of()));
+  }
+
+  @Test
+  void aRunKeepsTheSettingsOfItsPoints(@TempDir Path directory) throws IOException {
+    Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-points-v1.zip"), directory);
+
+    assertSucceeds("verify", run);
+    assertSucceeds("report", run);
+    assertThat(RunStore.load(run).record().provenance().points()).map(PointValues::settings)
+        .containsExactly(new TreeMap<>(Map.of("cluster.jitterPercent", "33")),
+            new TreeMap<>(Map.of("cluster.jitterPercent", "33", "cluster.readPolicy", "ask-all")));
   }
 
   private static void assertSucceeds(String command, Path run) {
