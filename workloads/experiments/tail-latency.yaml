@@ -1,6 +1,6 @@
 name: tail-latency
 group: Start here
-question: Which load fills each design's disk, and what are its tails below that?
+question: How many requests per second saturate the disk, and how slow are reads before that?
 description: >
   Three nodes hold eight times their memory, each on its own disk. They are simulated. The common step is at two thirds
   of the first design's capacity, and a last step is at 90 % of each design's own. With an external design, all stop

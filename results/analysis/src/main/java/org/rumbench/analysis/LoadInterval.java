@@ -20,7 +20,7 @@ public final class LoadInterval {
 
   private static MetricSpec end(String name) {
     return MetricSpec.of(
-        KEY + "-" + name, "Load that fills the disk, " + name + " end", "op/s", Direction.NONE, MetricKind.TIMED);
+        KEY + "-" + name, "Saturation throughput, " + name + " end", "op/s", Direction.NONE, MetricKind.TIMED);
   }
 
   static Optional<BlockInterval> of(Metric load, Cell cell) {

@@ -112,7 +112,7 @@ public final class RunWarnings {
         + CompactionCycles.ENOUGH + " of the largest compactions of "
         + list(doubtful.stream().map(CellSummary::design).distinct().toList())
         + ", so a longer phase may show another tail.";
-    String topic = isUncertain ? "perhaps the rarest stalls" : Warning.LATENCY;
+    String topic = isUncertain ? "the rarest stalls" : Warning.LATENCY;
     return doubtful.stream().filter(_ -> metrics.stream().anyMatch(Metric::isLatency))
         .map(each -> new Warning(Group.TOO_SHORT, topic, remedies.longer(each.shown(), Phase.RUN), detail));
   }

@@ -88,7 +88,7 @@ final class AdviceText {
     if (question.device().isPresent()) {
       notes.add("Loads assume direct reads, leave out CPU, network and fsyncs, and say nothing of latency.");
     } else if (question.deployment().flatMap(Deployment::device).isPresent()) {
-      notes.add("The I/O of scans is not forecast. For the load that fills the disk, run tail-latency.");
+      notes.add("The I/O of scans is not forecast. For the saturation throughput, run tail-latency.");
     }
     List<String> ignored =
         Stream.concat(question.ignoredSettings().stream(), IgnoredOptions.of(real).stream()).sorted().toList();
@@ -136,7 +136,7 @@ final class AdviceText {
     Map<String, Function<Candidate, String>> columns = new LinkedHashMap<>(Map.of("design", Candidate::design));
     String title = "";
     if (device.isPresent()) {
-      title = "Load that fills the disk. ";
+      title = "Saturation throughput: the load at which the disk is fully busy. ";
       columns.put("load, op/s", each -> load(each.demand(workload).on(device.get())));
       columns.put("limited by", each -> each.demand(workload).on(device.get()).limit().words());
     }

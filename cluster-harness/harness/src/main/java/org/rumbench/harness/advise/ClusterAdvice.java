@@ -109,7 +109,7 @@ public final class ClusterAdvice {
   private String table() {
     Map<String, Function<Cluster, String>> columns = new LinkedHashMap<>(Map.of("design", Cluster::design));
     columns.put("nodes", each -> Units.number(each.nodes()));
-    columns.put("limited by", each -> sizing.limit(each).map(Limit::words).orElse("replicas"));
+    columns.put("limited by", each -> sizing.limit(each).map(Limit::words).orElse("replication factor"));
     columns.put("data/node", each -> AdviceText.disk(each.dataBytes()));
     columns.put("peak disk/node", each -> AdviceText.disk(each.needs().diskBytes()));
     if (service.operationsPerSecond() > 0) {
@@ -121,7 +121,7 @@ public final class ClusterAdvice {
       columns.put("reads/get", each -> Units.number(each.needs().fileReadsPerGet()));
     }
     question.device().ifPresent(
-        _ -> columns.put("fills the disks at, op/s", each -> AdviceText.load(each.perOperation())));
+        _ -> columns.put("saturates at, op/s", each -> AdviceText.load(each.perOperation())));
     return "\nFORECAST from cost models, with " + AdviceText.percent(service.headroom())
         + " of disk space and load free"
         + (service.deployment().replicas() == 1 ? "" : " after the loss of one node") + "\n"

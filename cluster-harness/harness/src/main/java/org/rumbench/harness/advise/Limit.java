@@ -2,8 +2,8 @@ package org.rumbench.harness.advise;
 
 /// What a node runs out of first.
 public enum Limit {
-  REQUESTS("requests"),
-  BYTES("bytes"),
+  REQUESTS("IOPS"),
+  BYTES("bandwidth"),
   /// A device without token buckets has one limit.
   BUSY_TIME("the disk"),
   /// WiscKey's garbage collection waits for one read after another, however many the device could serve.

@@ -82,8 +82,8 @@ final class TailModel {
       String claim = hasRate ? "that the disks are " + Math.round(100 * utilisation) + " % busy" : "the load";
       purpose = "To confirm " + claim
           + ", simulate a scale model" + (nodes < service.deployment().replicas() ? " of the survivors" : "")
-          + ": about " + Units.number(load) + " op/s should fill its disks"
-          + (fillingRequests > MAX_REQUESTS_PER_SECOND ? " in its table, although its CPU may saturate first." : ".");
+          + ": about " + Units.number(load) + " op/s should saturate its disks"
+          + (fillingRequests > MAX_REQUESTS_PER_SECOND ? " in its table, although its CPU may limit it first." : ".");
     }
     List<String> scaled = givenOptions().keySet().stream().filter(sizes::contains).toList();
     return AdviceText.wrapped(purpose + " It does not predict the p99 of a full-size node."

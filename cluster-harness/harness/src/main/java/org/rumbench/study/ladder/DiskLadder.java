@@ -297,7 +297,7 @@ final class DiskLadder {
           "the common one inserts " + Units.number(growth) + " times the load");
     }
     if (!hasProbe() && 2 * MemoryBudget.bytes(settings) > spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings)) {
-      lines.put("notice: the steps may not fill the disk", "their rates assume that every get reads from it");
+      lines.put("notice: the steps may not saturate the disk", "their rates assume that every get reads from it");
     }
     return lines;
   }

@@ -30,8 +30,8 @@ final class DiskLadderView {
   static final String UNLIMITED = "lacksRateLimit";
   static final String ONLY_COMMON_STEP = "onlyCommonStep";
 
-  private static final String LOAD_NOTE = "The load that fills the disk is the offered rate of the common step over "
-      + "the disk's utilisation, at that step's space. With more space, a design can take more. ";
+  private static final String LOAD_NOTE = "The saturation throughput is the offered rate of the common step over the "
+      + "disk's utilisation. It holds at that step's space amplification; with more space, a design can take more. ";
 
   private static final List<Metric> COLUMNS = List.of(
       Metric.stored(LadderStudy.MAX_RATE), Metric.READ_P99, Metric.READ_P999, Metric.WRITE_P99,
@@ -73,7 +73,7 @@ final class DiskLadderView {
   /// Runs of earlier releases did not measure that load.
   private static StudyView ofLoads(List<CellSummary> summaries, List<CellSummary> measured) {
     List<StudyView.Block> blocks = new ArrayList<>(curves(measured));
-    blocks.add(new StudyView.MetricTable("The load that fills the disk, and the common step", summaries, LOAD_COLUMNS));
+    blocks.add(new StudyView.MetricTable("Saturation throughput, and the common step", summaries, LOAD_COLUMNS));
     blocks.add(new StudyView.Labels("limited by", DiskLadderView::limitedBy));
     blocks.add(LadderView.steps(measured));
     blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of(
@@ -87,9 +87,9 @@ final class DiskLadderView {
     boolean isSwept = firstPoint.stream().map(CellSummary::sweep).distinct().count() > 1;
     List<CellSummary> stated = !isSwept ? firstPoint
         : firstPoint.stream().filter(each -> lowerLimit(each).isPresent() && shortfall(each).isEmpty()).toList();
-    String finding = (stated.isEmpty() ? "" : values(stated, LOAD, "op/s that fill the disk"))
+    String finding = (stated.isEmpty() ? "" : values(stated, LOAD, "saturation throughput in op/s"))
         + (stated.stream().anyMatch(each -> lowerLimit(each).isPresent() && shortfall(each).isEmpty())
-            ? " A design that saturates before its disk cannot reach the load in the table." : "")
+            ? " A design that saturates before its disk cannot reach the value in the table." : "")
         + shortfalls(measured.stream().filter(each -> !stated.contains(each)).toList())
         + LadderView.caveat(measured, "Measured at a short step, because the common one was too high",
             each -> loadOf(each).filter(load -> !load.step().phase().name().equals(Phase.RUN)).isPresent())

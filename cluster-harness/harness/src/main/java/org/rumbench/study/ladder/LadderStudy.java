@@ -49,7 +49,7 @@ public final class LadderStudy implements Study {
       "ladder.space", "Mean space", "×", Direction.LOWER, MetricKind.TIMED).inPhase(Phase.RUN);
 
   static final MetricSpec DISK_LOAD = MetricSpec.of(
-      LoadInterval.KEY, "Load that fills the disk", "op/s", Direction.HIGHER, MetricKind.TIMED).inPhase(Phase.RUN);
+      LoadInterval.KEY, "Saturation throughput", "op/s", Direction.HIGHER, MetricKind.TIMED).inPhase(Phase.RUN);
   static final MetricSpec DISK_LOAD_SPACE = MetricSpec.of(
       "ladder.disk-load-space", "Mean space", "×", Direction.LOWER, MetricKind.TIMED).inPhase(Phase.RUN);
 

@@ -31,7 +31,9 @@ public final class SlowReads {
     boolean isComplete = names.values().stream().mapToInt(List::size).sum() == summaries.size();
     List<String> clauses = new ArrayList<>();
     for (Map.Entry<LatencyCause, List<String>> group : groups) {
-      String title = SlowRequestStudy.metric(group.getKey()).title();
+      String title = group.getKey() == LatencyCause.UNATTRIBUTED
+          ? "steps that are not traced"
+          : SlowRequestStudy.metric(group.getKey()).title();
       boolean isRest = isComplete && clauses.size() == groups.size() - 1;
       String rest = clauses.isEmpty() ? "" : " for the others";
       clauses.add((title.startsWith("behind") ? title : "in " + title)

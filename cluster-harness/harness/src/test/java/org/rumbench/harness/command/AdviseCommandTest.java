@@ -131,7 +131,7 @@ class AdviseCommandTest {
 
     assertThat(text).contains("device    cloud: 3,000 IOPS and 131 MB/s")
         .containsPattern("bitcask is ruled out: at 10,000 op/s it needs 3,[0-9]{3} IOPS and [0-9.]+ MB/s; "
-            + "limited by requests")
+            + "limited by IOPS")
         .doesNotContainPattern("Advice: [^.]*bitcask");
   }
 
@@ -165,7 +165,7 @@ class AdviseCommandTest {
     assertThat(output(0, question + " --rate " + 1.05 * load))
         .contains("Advice: bitcask", "bitcask fits only with --set engine.bitcask.mergeDeadFraction=0.55");
     assertThat(output(0, question + " --rate " + 1.05 * load + " --disk 850GB"))
-        .contains("none fits", "limited by bytes");
+        .contains("none fits", "limited by bandwidth");
   }
 
   @Test
@@ -189,7 +189,7 @@ class AdviseCommandTest {
     String check = text.substring(text.indexOf("./rumbench run") + "./rumbench ".length()).strip();
 
     assertThat(text).contains("FORECAST", "30 % of disk space and load free after the loss of one node",
-        "leave out CPU, network").containsPattern("leveled +[0-9]+ +requests").contains("Advice: leveled on ");
+        "leave out CPU, network").containsPattern("leveled +[0-9]+ +IOPS").contains("Advice: leveled on ");
     assertThat(check).contains("tail-latency --value-bytes 300 --reads 0.70 --device gp3", "ladder.target=10ms");
     // The model reads more per get than a real node, and that node's 8,571 op/s would overload it.
     assertThat(check).containsPattern("--data 10463kB --memory 2MiB .*--set rate.base=[45][0-9]{3}$");

@@ -127,7 +127,7 @@ class NodeCountTest {
   @Tag("deep")
   void aCheckOnAFastDiskSaysThatItsCpuMaySaturate() {
     assertThat(output(0, SMALL_VALUES + "--total-data 200GB --total-rate 9000 --memory 16GiB --device nvme" + LEVELED))
-        .contains("a scale model of the survivors", "although its CPU may saturate first", "./rumbench run");
+        .contains("a scale model of the survivors", "although its CPU may limit it first", "./rumbench run");
   }
 
   /// The expected loads are those of a simulated node of this size.
@@ -140,7 +140,7 @@ class NodeCountTest {
 
     assertThat(load(output(0, node), "leveled")).isCloseTo(5_341, withinPercentage(10));
     assertThat(load(output(0, node + blocks), "leveled")).isCloseTo(3_608, withinPercentage(15));
-    assertThat(output(0, node + blocks)).containsPattern("leveled +[0-9,]+ +bytes");
+    assertThat(output(0, node + blocks)).containsPattern("leveled +[0-9,]+ +bandwidth");
     assertThat(nodes(cluster, "leveled")).isEqualTo(10);
     assertThat(cluster).contains("--set engine.leveled.blockBytes=64k").doesNotContain("ignore");
   }

@@ -83,7 +83,7 @@ class SweepAnswerTest {
         + " --value-bytes 300 --reads 70% --data 3MB --memory 1MiB --set gauge.seconds=4 --seconds 8"
         + " --sweep engine.*.blockBytes=4k,64k");
 
-    assertThat(answer.sentence()).containsPattern("^With block bytes 4k and 64k, modelled load[a-z ]* falls with "
+    assertThat(answer.sentence()).containsPattern("^With block bytes 4k and 64k, modelled saturation throughput falls with "
         + "default \\([^)]+\\) and with rate-limited \\(");
   }
 
@@ -93,7 +93,7 @@ class SweepAnswerTest {
         LADDER + " --value-bytes 4000 --reads 80% --data 10MB --sweep device.readIops=3000,6000,12000");
 
     assertThat(answer.sentence())
-        .containsPattern("^With read iops 3,000, 6,000 and 12,000, modelled load[a-z ]* rises " + THREE_VALUES);
+        .containsPattern("^With read iops 3,000, 6,000 and 12,000, modelled saturation throughput rises " + THREE_VALUES);
   }
 
   @Test

@@ -162,7 +162,7 @@ class TailLatencyTest {
     assertThat(answer.table().columns()).map(column -> column.metric().key())
         .startsWith("ladder.disk-load", "ladder.disk-load-space", "read-p99");
     assertThat(answer.table().rows().getFirst().entries().getFirst().estimate().hasEnds()).isTrue();
-    assertThat(RunText.firstScreen(run)).containsPattern("limited by(?s).*\nbitcask .* (bytes|requests) ");
+    assertThat(RunText.firstScreen(run)).containsPattern("limited by(?s).*\nbitcask .* (bandwidth|IOPS) ");
   }
 
   @Test
@@ -218,7 +218,7 @@ class TailLatencyTest {
     StoredRun run = run(directory, threads + " engines=bitcask workload.dataBytes=20MB ladder.steps=common "
         + "gauge.seconds=2 run.seconds=2 workload.preconditioning=0");
 
-    assertThat(answer(run).table().rows().getFirst().label()).isIn("requests", "bytes");
+    assertThat(answer(run).table().rows().getFirst().label()).isIn("IOPS", "bandwidth");
     assertThat(answer(run).sentence()).doesNotContain("at least");
     assertThat(utilisation(run, "run")).isBetween(0.55, 0.8);
   }
