@@ -59,7 +59,7 @@ public sealed interface EngineEvent {
     }
   }
 
-  /// A component of a tree changed its state; a memtable and a table of one number are two components.
+  /// A component of an engine changed its state; a memtable and a table of one number are two components.
   ///
   /// @param atNanos   when
   /// @param component what it is
@@ -68,12 +68,15 @@ public sealed interface EngineEvent {
   record ComponentChanged(long atNanos, Component component, long number, ComponentState state)
       implements EngineEvent {}
 
-  /// What a tree is made of.
+  /// What an engine is made of.
   enum Component {
     /// Records in memory, with the log that keeps them.
     MEMTABLE,
     /// A sorted file.
-    TABLE
+    TABLE,
+    /// A file of a log of records or values: `FLUSHED` when a job has sealed or written it, `OBSOLETE` when a job has
+    /// removed it.
+    SEGMENT
   }
 
   /// The states of a component, in the order of its life; one that is moved without being rewritten goes back.

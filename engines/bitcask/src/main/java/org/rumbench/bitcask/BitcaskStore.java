@@ -98,6 +98,11 @@ final class BitcaskStore {
     return environment.clock().nanos();
   }
 
+  /// Tells the listener what has become of a segment.
+  void segmentIs(EngineEvent.ComponentState state, Segment segment) {
+    listener.onEvent(new EngineEvent.ComponentChanged(now(), EngineEvent.Component.SEGMENT, segment.id, state));
+  }
+
   // ---- life
 
   /// Releases everything; files that are still being read are closed with their last reader, and then the directory is

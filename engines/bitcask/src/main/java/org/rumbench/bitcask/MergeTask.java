@@ -489,6 +489,8 @@ final class MergeTask implements Task {
     }
     if (!isRecovery) {
       store.merges.increment();
+      outputs.segments().forEach(output -> store.segmentIs(EngineEvent.ComponentState.FLUSHED, output));
+      inputs.forEach(input -> store.segmentIs(EngineEvent.ComponentState.OBSOLETE, input));
       store.listener.onEvent(new EngineEvent.MergeEnded(store.now(), inputBytes, outputBytes, reason));
     }
     return Step.DONE;

@@ -63,6 +63,7 @@ final class SealTask implements Task {
       store.hintBuffers.giveBack(hints);
       store.flushes++;
     }
+    store.segmentIs(EngineEvent.ComponentState.FLUSHED, segment);
     store.listener.onEvent(new EngineEvent.FlushEnded(store.now(), segment.closedLengthBytes));
     segment.sealed.complete();
   }

@@ -243,6 +243,7 @@ class WritePathTest {
 
   private static boolean isAllowed(Component component, @Nullable ComponentState before, ComponentState after) {
     return switch (component) {
+      case SEGMENT -> false;
       case MEMTABLE ->
           switch (after) {
             case ACTIVE -> before == null;

@@ -141,6 +141,16 @@ final class CollectionJob implements Job {
     return reason;
   }
 
+  /// The segment that holds the copies; none if no value was live.
+  List<ValueLogSegment> added() {
+    return output == null ? List.of() : List.of(output);
+  }
+
+  /// The segments that it has deleted.
+  List<ValueLogSegment> removed() {
+    return emptied;
+  }
+
   /// The lowest version in them: no deletion above it may be purged meanwhile.
   long lowestVersion() {
     long lowest = Long.MAX_VALUE;

@@ -156,6 +156,8 @@ final class Maintenance {
       }
     }
     if (outcome == null) {
+      done.added().forEach(segment -> segmentIs(EngineEvent.ComponentState.FLUSHED, segment));
+      done.removed().forEach(segment -> segmentIs(EngineEvent.ComponentState.OBSOLETE, segment));
       context.listener().onEvent(
           new EngineEvent.CollectionEnded(nowNanos(), done.inputBytes(), done.rewrittenBytes(), done.reason()));
       consider();
@@ -167,6 +169,11 @@ final class Maintenance {
       }
       over.fail(outcome);
     }
+  }
+
+  private void segmentIs(EngineEvent.ComponentState state, ValueLogSegment segment) {
+    context.listener().onEvent(
+        new EngineEvent.ComponentChanged(nowNanos(), EngineEvent.Component.SEGMENT, segment.id(), state));
   }
 
   /// The end of the collection that runs or has just been started because it is due; null when nothing is owed.

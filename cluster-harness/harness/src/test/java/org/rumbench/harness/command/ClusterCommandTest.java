@@ -12,9 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -317,14 +320,67 @@ class ClusterCommandTest {
       """)
   void aReadEndsInAFileOfTheTreeAndCompactionsHaveReasons(String engine, String file, String reason) throws IOException {
     assertThat(cluster("--nodes 3 --engine " + engine,
-        "fill 100\nfill 100\nfill 100\ndelete key2\nflush 1\ntree 1\ncompact 0\ntree 0\nget key1 from 0\nget key2 from 0"))
+        "fill 100\nfill 100\nfill 100\ndelete key00002\nflush 1\ntree 1\ncompact 0\ntree 0\n"
+            + "get key00001 from 0\nget key00002 from 0"))
         .as(told).isZero();
     assertThat(told).contains(reason);
-    assertThat(answer("get key1 from 0")).last().isEqualTo("node 0 has a record of 1,001 B for key1");
-    assertThat(answer("get key2 from 0")).anyMatch(line -> line.endsWith("found a tombstone"));
-    String source = answer("get key1 from 0").reversed().get(1).split(":", 2)[0];
+    assertThat(answer("get key00001 from 0")).last().isEqualTo("node 0 has a record of 1,001 B for key00001");
+    assertThat(answer("get key00002 from 0")).anyMatch(line -> line.endsWith("found a tombstone"));
+    String source = answer("get key00001 from 0").reversed().get(1).split(":", 2)[0];
     assertThat(source.strip()).matches(file);
     assertThat(answer("tree 0")).anyMatch(line -> line.matches(source + "[:,].*"));
+  }
+
+  /// Whoever follows the jobs from an empty node arrives at the files that `tree` lists.
+  @ParameterizedTest
+  @ValueSource(strings = {"leveled", "size-tiered", "bitcask", "wisckey", "two-component"})
+  void theJobsAccountForTheFilesOfTheTree(String engine) throws IOException {
+    String script = "fill 25\nflush 0\n".repeat(9) + "compact 0\ntree 0";
+    assertThat(cluster("--nodes 3 --engine " + engine, script)).as(told).isZero();
+    Set<Integer> files = new TreeSet<>();
+    String jobs = told.substring(0, told.indexOf("> tree 0")).replaceAll(", [0-9,]+ B", "");
+    Matcher change =
+        Pattern.compile("(flush to|seal|added|removed) (table|segment)s? (\\d+((, | and | to )\\d+)*)").matcher(jobs);
+    while (change.find()) {
+      // No job adds the segments that WiscKey's puts write.
+      boolean mayBeUnknown = engine.equals("wisckey") && change.group(2).equals("segment");
+      for (int file : numbers(change.group(3))) {
+        boolean isChanged = change.group(1).equals("removed") ? files.remove(file) || mayBeUnknown : files.add(file);
+        assertThat(isChanged).as("%s in%n%s", change.group(), told).isTrue();
+      }
+    }
+    List<Integer> listed = Pattern.compile("(?:table|subtree|segment(?= \\d+, sealed)) (\\d+)[:,]")
+        .matcher(String.join("\n", answer("tree 0"))).results().map(file -> Integer.valueOf(file.group(1))).toList();
+    assertThat(files).as(told).isNotEmpty().containsExactlyInAnyOrderElementsOf(listed);
+  }
+
+  /// The numbers in `3, 5 to 8 and 10`.
+  private static List<Integer> numbers(String text) {
+    return Arrays.stream(text.split(", | and ")).map(range -> range.split(" to ")).flatMap(ends ->
+        IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])).boxed()).toList();
+  }
+
+  @Test
+  void bitcaskSealsItsSegmentAndAMoveRemovesNothing() throws IOException {
+    assertThat(cluster("--nodes 3 --engine bitcask", "put a 1\nflush 0")).as(told).isZero();
+    assertThat(answer("flush 0")).singleElement().asString().startsWith("seal segment 1, which holds ");
+    assertThat(cluster("--nodes 3", "put a 1\nflush 0\nput b 1\nflush 0\nput c 1\nflush 0\nput d 1\nflush 0")).isZero();
+    assertThat(told).contains("\n  moved tables 4, 6, 8 and 10\n").doesNotContain("removed");
+  }
+
+  @Test
+  void wisckeyNamesEverySegmentThatItCollected() throws IOException {
+    assertThat(cluster("--nodes 3 --engine wisckey", "fill 300\n".repeat(3) + "tree 0")).as(told).isZero();
+    assertThat(told).containsSubsequence("segment 2 is 100 % dead", "removed segments 2, 3, 5 and 7; added nothing",
+        "removed segments 8 and 16; added segment 25", "value log, written by puts: ", "value log, written by GC: ",
+        "known garbage in the value log: ");
+  }
+
+  @Test
+  void theFilesThatARestartFindsBelongToNoJob() throws IOException {
+    assertThat(cluster("--nodes 3", "fill 70\nkill 0\nstart 0\nput a 1\nflush 0")).as(told).isZero();
+    assertThat(answer("flush 0")).first().asString().matches("flush to table \\d+, [0-9,]+ B");
+    assertThat(told).containsPattern("removed tables \\d+, \\d+, \\d+ and \\d+; added tables \\d+ to \\d+\n");
   }
 
   @Test

@@ -42,12 +42,13 @@ final class EngineView {
 
   /// Runs a job and the background work that it makes due, and lists that work.
   List<String> run(Function<Replica, JobHandle> job) {
-    int before = history.lines().size();
+    int before = history.jobs().size();
     String failure = await(job);
     if (failure.isEmpty()) {
       failure = await(Replica::settle);
     }
-    List<String> lines = new ArrayList<>(history.lines().stream().skip(before).toList());
+    List<String> lines = new ArrayList<>();
+    history.jobs().stream().skip(before).forEach(done -> lines.addAll(done.lines()));
     if (!failure.isEmpty()) {
       lines.add("failed: " + failure);
     }
@@ -70,7 +71,7 @@ final class EngineView {
     EngineMetrics metrics = metrics();
     List<String> lines = new ArrayList<>();
     metrics.shape().stream().filter(level -> level.files() > 0 || level.bytes() > 0).forEach(level -> lines.add(
-        level.name() + ": " + (level.files() == 0 ? "" : Plain.count(level.files(), "file") + ", ")
+        label(level) + ": " + (level.files() == 0 ? "" : Plain.count(level.files(), "file") + ", ")
             + Plain.bytes(level.bytes())));
     if (lines.isEmpty()) {
       lines.add("node " + id + " has no data files; fill writes keys, and flush " + id + " empties its memtable");
@@ -80,12 +81,12 @@ final class EngineView {
       lines.add(files.size() > MAX_FILES ? "first " + MAX_FILES + " of " + files.size() + " files:" : "files:");
       files.stream().limit(MAX_FILES).forEach(file -> lines.add("  " + file));
     }
-    List<String> decisions = history.decisions();
+    List<EngineHistory.Job> decisions = history.decisions();
     int omitted = Math.max(0, decisions.size() - MAX_DECISIONS);
     if (!decisions.isEmpty()) {
       lines.add((omitted > 0 ? "last " + MAX_DECISIONS + " of " + decisions.size() + " " : "")
           + "compactions, oldest first:");
-      decisions.stream().skip(omitted).forEach(decision -> lines.add("  " + decision));
+      decisions.stream().skip(omitted).flatMap(job -> job.lines().stream()).forEach(line -> lines.add("  " + line));
     }
     if (!history.failure().isEmpty()) {
       lines.add("failed: " + history.failure());
@@ -93,6 +94,16 @@ final class EngineView {
       lines.add(metrics.debtBytes() == 0 ? "no compaction is due" : "backlog: " + Plain.bytes(metrics.debtBytes()));
     }
     return shown(lines);
+  }
+
+  /// Results store the names of levels, so the unclear ones are reworded here.
+  private static String label(EngineMetrics.Level level) {
+    return switch (level.name()) {
+      case "value log" -> "value log, written by puts";
+      case "value log, collected" -> "value log, written by GC";
+      case "value log, dead of these" -> "known garbage in the value log";
+      default -> level.name();
+    };
   }
 
   /// Reads a key from this engine alone, and lists the steps of that read.

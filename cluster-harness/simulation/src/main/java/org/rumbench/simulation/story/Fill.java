@@ -3,6 +3,7 @@ package org.rumbench.simulation.story;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -19,7 +20,7 @@ final class Fill {
   private Fill() {}
 
   /// The last of the flushes and compactions that a fill caused on a node.
-  static List<String> backgroundWork(int node, List<String> jobs) {
+  static List<String> backgroundWork(int node, List<EngineHistory.Job> jobs) {
     if (jobs.isEmpty()) {
       return List.of();
     }
@@ -27,13 +28,14 @@ final class Fill {
     List<String> lines = new ArrayList<>();
     lines.add("node " + node + " ran " + Plain.count(jobs.size(), "background job")
         + (omitted > 0 ? ", of which these are the last:" : ":"));
-    jobs.stream().skip(omitted).forEach(job -> lines.add("  " + Words.escaped(job)));
+    jobs.stream().skip(omitted).flatMap(job -> job.lines().stream())
+        .forEach(line -> lines.add("  " + Words.escaped(line)));
     return lines;
   }
 
-  /// Puts `key1` and so on in random order, up to the first failure, and returns a line on the outcome.
+  /// Puts `key00001` and so on in random order, up to the first failure, and returns a line on the outcome.
   static String run(int count, RandomGenerator random, Function<ClientOperation, Request.End> client) {
-    List<String> keys = new ArrayList<>(IntStream.rangeClosed(1, count).mapToObj(number -> "key" + number).toList());
+    List<String> keys = new ArrayList<>(IntStream.rangeClosed(1, count).mapToObj(Fill::key).toList());
     Collections.shuffle(keys, random);
     ByteRegion value = new ByteRegion().wrapText("x".repeat(VALUE_BYTES));
     for (int written = 0; written < count; written++) {
@@ -45,6 +47,11 @@ final class Fill {
             + Plain.words(end.outcome()) + ": " + Words.escaped(end.reason());
       }
     }
-    return "key1 to key" + count + " are written in random order, " + Plain.bytes(VALUE_BYTES) + " each";
+    return key(1) + " to " + key(count) + " are written in random order, " + Plain.bytes(VALUE_BYTES) + " each";
+  }
+
+  /// Padded to the width of [#MAX_KEYS] in every fill, so that the keys sort as their numbers do.
+  private static String key(int number) {
+    return String.format(Locale.ROOT, "key%05d", number);
   }
 }

@@ -133,9 +133,9 @@ public final class StoryCluster {
   /// Writes many keys, lets a step pass, and lists the background work of the first running node.
   List<String> fill(int count) {
     int shown = cluster.layout().activeIds().stream().filter(this::isOn).findFirst().orElse(0);
-    int before = history(shown).lines().size();
+    int before = history(shown).jobs().size();
     List<String> lines = change(_ -> List.of(Fill.run(count, fillOrder, this::complete)));
-    lines.addAll(Fill.backgroundWork(shown, history(shown).lines().stream().skip(before).toList()));
+    lines.addAll(Fill.backgroundWork(shown, history(shown).jobs().stream().skip(before).toList()));
     return lines;
   }
 
