@@ -320,13 +320,12 @@ class ClusterCommandTest {
       """)
   void aReadEndsInAFileOfTheTreeAndCompactionsHaveReasons(String engine, String file, String reason) throws IOException {
     assertThat(cluster("--nodes 3 --engine " + engine,
-        "fill 100\nfill 100\nfill 100\ndelete key00002\nflush 1\ntree 1\ncompact 0\ntree 0\n"
-            + "get key00001 from 0\nget key00002 from 0"))
+        "fill 100\nfill 100\nfill 100\ndelete key2\nflush 1\ntree 1\ncompact 0\ntree 0\nget key1 from 0\nget key2 from 0"))
         .as(told).isZero();
     assertThat(told).contains(reason);
-    assertThat(answer("get key00001 from 0")).last().isEqualTo("node 0 has a record of 1,001 B for key00001");
-    assertThat(answer("get key00002 from 0")).anyMatch(line -> line.endsWith("found a tombstone"));
-    String source = answer("get key00001 from 0").reversed().get(1).split(":", 2)[0];
+    assertThat(answer("get key1 from 0")).last().isEqualTo("node 0 has a record of 1,001 B for key1");
+    assertThat(answer("get key2 from 0")).anyMatch(line -> line.endsWith("found a tombstone"));
+    String source = answer("get key1 from 0").reversed().get(1).split(":", 2)[0];
     assertThat(source.strip()).matches(file);
     assertThat(answer("tree 0")).anyMatch(line -> line.matches(source + "[:,].*"));
   }
@@ -371,8 +370,8 @@ class ClusterCommandTest {
   @Test
   void wisckeyNamesEverySegmentThatItCollected() throws IOException {
     assertThat(cluster("--nodes 3 --engine wisckey", "fill 300\n".repeat(3) + "tree 0")).as(told).isZero();
-    assertThat(told).containsSubsequence("segment 2 is 100 % dead", "removed segments 2, 3, 5 and 7; added nothing",
-        "removed segments 8 and 16; added segment 25", "value log, written by puts: ", "value log, written by GC: ",
+    assertThat(told).containsSubsequence("segment 2 is 100 % dead", "removed segments 2, 3, 5 and 6; added nothing",
+        "removed segments 8, 10 and 15; added segment", "value log, written by puts: ", "value log, written by GC: ",
         "known garbage in the value log: ");
   }
 

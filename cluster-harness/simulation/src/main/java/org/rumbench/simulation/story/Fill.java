@@ -3,7 +3,6 @@ package org.rumbench.simulation.story;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -33,9 +32,9 @@ final class Fill {
     return lines;
   }
 
-  /// Puts `key00001` and so on in random order, up to the first failure, and returns a line on the outcome.
+  /// Puts `key1` and so on in random order, up to the first failure, and returns a line on the outcome.
   static String run(int count, RandomGenerator random, Function<ClientOperation, Request.End> client) {
-    List<String> keys = new ArrayList<>(IntStream.rangeClosed(1, count).mapToObj(Fill::key).toList());
+    List<String> keys = new ArrayList<>(IntStream.rangeClosed(1, count).mapToObj(number -> "key" + number).toList());
     Collections.shuffle(keys, random);
     ByteRegion value = new ByteRegion().wrapText("x".repeat(VALUE_BYTES));
     for (int written = 0; written < count; written++) {
@@ -47,11 +46,6 @@ final class Fill {
             + Plain.words(end.outcome()) + ": " + Words.escaped(end.reason());
       }
     }
-    return key(1) + " to " + key(count) + " are written in random order, " + Plain.bytes(VALUE_BYTES) + " each";
-  }
-
-  /// Padded to the width of [#MAX_KEYS] in every fill, so that the keys sort as their numbers do.
-  private static String key(int number) {
-    return String.format(Locale.ROOT, "key%05d", number);
+    return "key1 to key" + count + " are written in random order, " + Plain.bytes(VALUE_BYTES) + " each";
   }
 }

@@ -95,7 +95,7 @@ public final class Prompt {
         new Verb("repair", "run a round of anti-entropy", _ -> cluster.repair()),
         new Verb("purge", "close the fence, repair, and purge tombstones", _ -> cluster.purge()),
         new Verb("status", "show the purge fence, who holds it back, and the tombstones", _ -> cluster.status()),
-        new Verb("fill COUNT", "write or overwrite COUNT keys from key00001 on; show the compactions", words ->
+        new Verb("fill COUNT", "write or overwrite key1 to keyCOUNT; show the compactions", words ->
             cluster.fill(count(words.get(0)))),
         new Verb("flush NODE", "flush a node's memtable or seal its segment; show the compactions that follow", words ->
             cluster.run(node(words.get(0), true), Replica::flush)),
