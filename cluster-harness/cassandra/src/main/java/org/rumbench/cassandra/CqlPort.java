@@ -58,7 +58,7 @@ final class CqlPort implements KeyValueTarget {
       case GET -> read.bind(key);
       case PUT -> write.bind(key, copied(operation.value(), operation.valueLength()));
       case DELETE -> delete.bind(key);
-      case SCAN -> null;
+      case SCAN, DELETE_RANGE -> null;
     };
     if (statement == null) {
       completion.onCompleted(operation, OperationOutcome.UNSUPPORTED);

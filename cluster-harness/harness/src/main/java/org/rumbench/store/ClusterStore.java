@@ -133,6 +133,11 @@ public final class ClusterStore implements Store {
   }
 
   @Override
+  public void deleteRange(byte[] from, byte[] to) {
+    throw new UnsupportedOperationException("a cluster has no range deletes; delete each key");
+  }
+
+  @Override
   public Optional<byte[]> get(byte[] key) {
     Arguments.checkKey(key);
     return execute(request -> request.get(new UnsafeBuffer(key), 0, key.length), Replies::value);

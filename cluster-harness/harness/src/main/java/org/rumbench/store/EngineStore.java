@@ -2,6 +2,7 @@ package org.rumbench.store;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
+import org.rumbench.engine.RecordKind;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
@@ -44,6 +46,7 @@ public final class EngineStore implements Store {
   private static final int USUAL_VALUE_BYTES = 4096;
   /// The time of every read: a store sets no TTL.
   private static final long NOW_MILLIS = 0;
+  private static final byte[] LOWEST_KEY = {0};
 
   private final StoreSetup setup;
   private final SystemRuntime runtime;
@@ -136,24 +139,38 @@ public final class EngineStore implements Store {
 
   @Override
   public void put(byte[] key, byte[] value) {
-    write(key, value, false);
+    write(RecordKind.VALUE, key, value);
   }
 
   @Override
   public void delete(byte[] key) {
-    write(key, key, true);
+    write(RecordKind.TOMBSTONE, key, key);
   }
 
-  private void write(byte[] key, byte[] value, boolean isDelete) {
+  @Override
+  public void deleteRange(byte[] from, byte[] to) {
+    if (!setup.factory().capabilities().contains(Capability.RANGE_DELETE)) {
+      throw new UnsupportedOperationException(setup.factory().name() + " has no range deletes; delete each key");
+    }
+    Arguments.checkKey(to);
+    byte[] first = from.length == 0 ? LOWEST_KEY : from;
+    if (!Arrays.equals(first, to)) {
+      write(RecordKind.RANGE_TOMBSTONE, first, to);
+    }
+  }
+
+  /// The value of a range tombstone is the end of its range.
+  private void write(RecordKind kind, byte[] key, byte[] value) {
     Arguments.checkKey(key);
     Sync sync;
     synchronized (writing) {
       writtenKey.wrap(key);
       writtenValue.wrap(value);
-      if (isDelete) {
-        batch.clear().delete(writtenKey, 0, key.length, ++version);
-      } else {
-        batch.clear().put(writtenKey, 0, key.length, ++version, 0, writtenValue, 0, value.length);
+      batch.clear();
+      switch (kind) {
+        case VALUE -> batch.put(writtenKey, 0, key.length, ++version, 0, writtenValue, 0, value.length);
+        case TOMBSTONE -> batch.delete(writtenKey, 0, key.length, ++version);
+        case RANGE_TOMBSTONE -> batch.deleteRange(writtenKey, 0, key.length, writtenValue, 0, value.length, ++version);
       }
       sync = nextSync;
       WriteStatus status = engine.write(batch, setup.durability(), sync);
@@ -164,7 +181,7 @@ public final class EngineStore implements Store {
         status = engine.write(batch, setup.durability(), sync);
       }
       clientBytes += batch.keyBytes() + batch.valueBytes();
-      fence.onWritten(engine, version, isDelete);
+      fence.onWritten(engine, version, kind != RecordKind.VALUE);
       if (status == WriteStatus.DONE) {
         return;
       }

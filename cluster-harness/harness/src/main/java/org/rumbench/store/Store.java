@@ -28,7 +28,7 @@ import java.util.Optional;
 /// |---|---|
 /// | [IllegalArgumentException] | A wrong design, setting, key or value; a foreign or incomplete directory |
 /// | [IllegalStateException] | The store is closed or already open, or the JVM lacks flags, which the message names |
-/// | [UnsupportedOperationException] | A scan of a design without key order, such as `bitcask` |
+/// | [UnsupportedOperationException] | A scan or a range delete that the design or a cluster lacks |
 /// | [org.rumbench.storage.StorageException] | An engine met corruption, a full disk or an I/O error |
 /// | [org.rumbench.cluster.client.system.ClusterException] | A request to a cluster failed or timed out |
 public sealed interface Store extends AutoCloseable permits EngineStore, ClusterStore {
@@ -84,6 +84,15 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
   /// Deletes a key, whether it exists or not.
   default void delete(String key) {
     delete(Utf8.encode(key, "the key"));
+  }
+
+  /// Deletes all keys from `from`, or from the first key if that is empty, to before `to`, as one write. Equal bounds
+  /// delete nothing, and `to` must not be below `from`. Only a single engine of a design with range deletes has it.
+  void deleteRange(byte[] from, byte[] to);
+
+  /// Deletes all keys from `from` to before `to`, in the order of their UTF-8 bytes.
+  default void deleteRange(String from, String to) {
+    deleteRange(Utf8.encode(from, "the start key"), Utf8.encode(to, "the end key"));
   }
 
   /// Up to `limit` keys with their values in key order, starting at `from`, or at the first key if that is empty.

@@ -1,5 +1,6 @@
 package org.rumbench.workload;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,6 +35,9 @@ public final class Driver implements PhaseDriver {
   private final boolean isReplay;
   private final RecordCheck check;
   private final StaleReads staleReads;
+  private final HeadCheck headCheck;
+  /// Batches whose next point delete is due.
+  private final ArrayDeque<Operation> continued = new ArrayDeque<>();
   private final List<Operation> free = new ArrayList<>();
   private final List<Operation> all = new ArrayList<>();
   private final List<OperationObserver> observers = new ArrayList<>();
@@ -70,6 +74,7 @@ public final class Driver implements PhaseDriver {
     this.isReplay = spec.replay() != null;
     this.check = stream.newCheck();
     this.staleReads = new StaleReads(stream.codec, stream.versions, spec.records(), settings.shards() == 1);
+    this.headCheck = new HeadCheck(spec, liveBytes, stream, settings.shards() == 1 && settings.isVerifying());
   }
 
   /// The fingerprint of the first so many operations of a seed, for provenance: equal wherever it is computed.
@@ -323,6 +328,13 @@ public final class Driver implements PhaseDriver {
 
   /// Starts one operation; returns false if none is due.
   private boolean startDue(PhaseRun run, long now) {
+    Operation batch = continued.pollFirst();
+    if (batch != null) {
+      batch.keyLength = stream.putKey(batch.key(), batch.keyNumber + batch.deletedRecords);
+      batch.begin(now);
+      target.submit(batch, onCompleted);
+      return true;
+    }
     Operation released = keyOrder.pollReleased();
     if (released != null) {
       released.startedNanos = now;
@@ -417,11 +429,15 @@ public final class Driver implements PhaseDriver {
           threadReads.onReadBegun(operation);
         }
       }
-      case PUT -> beginWrite(operation, operation.keyLength + operation.valueLength);
-      case DELETE -> beginWrite(operation, 0);
+      case PUT -> {
+        headCheck.onPutBegun(operation);
+        beginWrite(operation, operation.keyLength + operation.valueLength);
+      }
+      case DELETE, DELETE_RANGE -> beginWrite(operation, 0);
       case SCAN -> {
         operation.isSurelyLive = isSurelyLive(operation);
         operation.clearRows();
+        headCheck.onScanBegun(operation);
       }
     }
     target.submit(operation, onCompleted);
@@ -439,7 +455,10 @@ public final class Driver implements PhaseDriver {
 
   private void beginWrite(Operation operation, int bytes) {
     operation.writeBytes = bytes;
-    boolean isOnlyOne = liveBytes.onWriteBegun(operation.keyNumber, bytes, operation.ttlMillis);
+    boolean isOnlyOne = true;
+    for (int i = 0; i < operation.recordCount; i++) {
+      isOnlyOne &= liveBytes.onWriteBegun(operation.keyNumber + i, bytes, operation.ttlMillis);
+    }
     staleReads.onWriteBegun(operation, isOnlyOne);
     if (threadReads != null) {
       threadReads.onWriteBegun(operation);
@@ -496,17 +515,28 @@ public final class Driver implements PhaseDriver {
     }
     return switch (operation.request) {
       case GET -> onGot(run, operation, outcome);
-      case PUT, DELETE -> onWritten(run, operation, outcome);
+      case PUT, DELETE, DELETE_RANGE -> onWritten(run, operation, outcome);
       case SCAN -> {
-        if (outcome == OperationOutcome.OK && operation.isSurelyLive && !operation.isStartFound) {
-          run.recorder().missing++;
-          check.onMissing(operation.keyNumber);
+        if (outcome == OperationOutcome.OK) {
+          checkFirstRow(run, operation);
         }
         run.recorder().scannedRows += operation.rowCount;
         run.recorder().returnedBytes += operation.rowBytes;
         yield outcome;
       }
     };
+  }
+
+  private void checkFirstRow(PhaseRun run, Operation scan) {
+    if (scan.isSurelyLive && !scan.isStartFound) {
+      run.recorder().missing++;
+      check.onMissing(scan.keyNumber);
+    } else if (headCheck.lacksHead(scan)) {
+      run.recorder().missing++;
+      check.onMissing(scan.headRecord);
+    } else if (headCheck.hasDeletedRow(scan)) {
+      staleReads.onDeletedRow();
+    }
   }
 
   private @Nullable OperationOutcome onGot(PhaseRun run, Operation operation, OperationOutcome outcome) {
@@ -563,7 +593,9 @@ public final class Driver implements PhaseDriver {
   }
 
   private void endWrite(Operation operation, OperationOutcome.Effect effect, long nanos) {
-    liveBytes.onWriteEnded(operation.keyNumber, operation.writeBytes, effect);
+    for (int i = 0; i < operation.recordCount; i++) {
+      liveBytes.onWriteEnded(operation.keyNumber + i, operation.writeBytes, effect);
+    }
     staleReads.onWriteEnded(operation, effect, nanos);
     if (threadReads != null) {
       threadReads.onWriteEnded(operation, effect);
@@ -572,7 +604,17 @@ public final class Driver implements PhaseDriver {
 
   private @Nullable OperationOutcome onWritten(PhaseRun run, Operation operation, OperationOutcome outcome) {
     OperationOutcome.Effect effect = operation.effect(outcome);
-    endWrite(operation, effect, operation.endedNanos);
+    boolean isPointBatch = operation.request == Request.DELETE && operation.recordCount > 1;
+    if (isPointBatch && outcome.isAnswer() && operation.deletedRecords + 1 < operation.recordCount) {
+      run.recorder().onWritten(operation.keyLength, clientBytes(operation), effect);
+      operation.deletedRecords++;
+      continued.addLast(operation);
+      return null;
+    }
+    // A batch counts as one write of all its records, which is in doubt if any part has failed.
+    OperationOutcome.Effect ofBatch =
+        outcome.isAnswer() ? OperationOutcome.Effect.APPLIED : OperationOutcome.Effect.UNKNOWN;
+    endWrite(operation, isPointBatch ? ofBatch : effect, operation.endedNanos);
     boolean isRetry =
         outcome != OperationOutcome.OK && run.phase() instanceof DrivenPhase.Load
             && operation.attempts <= spec.insertRetries();
@@ -589,7 +631,8 @@ public final class Driver implements PhaseDriver {
   }
 
   private static long clientBytes(Operation operation) {
-    return operation.keyLength + (operation.request == Request.PUT ? operation.valueLength : 0L);
+    return operation.keyLength
+        + (long) (operation.request == Request.PUT ? operation.valueLength : operation.endKeyLength);
   }
 
   private static long partNanos(Operation operation) {
@@ -620,6 +663,7 @@ public final class Driver implements PhaseDriver {
   /// Gives up what has had no answer in time; a late one is ignored, and its slot is not used again.
   private void abandonUnfinished(PhaseRun run) {
     keyOrder.clear();
+    continued.clear();
     for (Operation operation : all) {
       if (!operation.isInFlight) {
         continue;
@@ -630,7 +674,7 @@ public final class Driver implements PhaseDriver {
         continue; // It was still waiting for its key.
       }
       countSide(operation, OperationOutcome.TIMED_OUT);
-      if (operation.request == Request.PUT || operation.request == Request.DELETE) {
+      if (operation.request != Request.GET && operation.request != Request.SCAN) {
         endWrite(operation, OperationOutcome.Effect.UNKNOWN, loop.nanos());
         run.recorder().onWritten(operation.keyLength, clientBytes(operation), OperationOutcome.Effect.UNKNOWN);
       }

@@ -14,7 +14,8 @@ public final class KnownProperties {
       "fieldcount", "fieldlength", "minfieldlength", "fieldlengthdistribution", "fieldlengthhistogram",
       "fieldlengthblock", "fieldlengthweights", "fieldnameprefix", "readallfields", "writeallfields", "dataintegrity",
       "core_workload_insertion_retry_limit", "core_workload_insertion_retry_interval", "threadcount", "target",
-      "maxexecutiontime", "table", "measurementtype", "ttlseconds", "zipfianconstant", "zipfian_const");
+      "maxexecutiontime", "table", "measurementtype", "ttlseconds", "zipfianconstant", "zipfian_const",
+      "deletebatch", "deletemethod", "scanstart");
 
   private KnownProperties() {}
 

@@ -13,6 +13,7 @@ public final class Operation {
   private final int slot;
   private final RowVisitor rowVisitor;
   private final UnsafeBuffer key;
+  private final UnsafeBuffer endKey;
   private final UnsafeBuffer value;
   private @Nullable Object attachment;
 
@@ -25,6 +26,9 @@ public final class Operation {
   OperationType type = OperationType.READ;
   Request request = Request.GET;
   int keyLength;
+  int endKeyLength;
+  /// The consecutive records that it writes, from `keyNumber` on.
+  int recordCount = 1;
   int valueLength;
   int scanLimit;
   boolean isAbsent;
@@ -50,6 +54,8 @@ public final class Operation {
   private boolean isWithoutEffect;
   int attempts;
   int writeBytes;
+  /// The point deletes of its batch that have been answered, without the last.
+  int deletedRecords;
   final StaleReads.Before before = new StaleReads.Before();
   /// The state in [SharedRecords] when the get of a client thread began.
   long recordState;
@@ -62,11 +68,16 @@ public final class Operation {
   /// Whether its first row is that of the key from which it scans.
   boolean isStartFound;
   final UnsafeBuffer lastRowKey;
+  /// For [HeadCheck]: the oldest record that may be live, whose key is in `endKey`, and how the first row compares.
+  long headRecord;
+  boolean isHeadLive;
+  int firstRowOrder;
 
   Operation(int slot, int keyBytes, int valueBytes, RowVisitor rowVisitor) {
     this.slot = slot;
     this.rowVisitor = rowVisitor;
     this.key = new UnsafeBuffer(new byte[keyBytes]);
+    this.endKey = new UnsafeBuffer(new byte[keyBytes]);
     this.lastRowKey = new UnsafeBuffer(new byte[keyBytes]);
     this.value = new UnsafeBuffer(new byte[valueBytes]);
     this.payload = new UnsafeBuffer(new byte[valueBytes]);
@@ -105,6 +116,16 @@ public final class Operation {
   /// Length of the key in bytes.
   public int keyLength() {
     return keyLength;
+  }
+
+  /// For a DELETE_RANGE: the key before which the range ends, from offset 0.
+  public UnsafeBuffer endKey() {
+    return endKey;
+  }
+
+  /// Length of the end key in bytes.
+  public int endKeyLength() {
+    return endKeyLength;
   }
 
   /// The value from offset 0: to be stored by a PUT, to be filled by a GET.
@@ -149,6 +170,7 @@ public final class Operation {
       DirectBuffer rowKey, int rowKeyOffset, int rowKeyLength, DirectBuffer row, int rowOffset, int rowLength) {
     if (rowCount == 0) {
       isStartFound = RecordCheck.compare(rowKey, rowKeyOffset, rowKeyLength, key, 0, keyLength) == 0;
+      firstRowOrder = RecordCheck.compare(rowKey, rowKeyOffset, rowKeyLength, endKey, 0, endKeyLength);
     }
     rowVisitor.onRow(this, rowKey, rowKeyOffset, rowKeyLength, row, rowOffset, rowLength);
     rowCount++;

@@ -19,6 +19,7 @@ final class OperationSink extends DB {
 
   private final boolean isUpdateReading;
   private final boolean isWritingAllFields;
+  private final boolean isRangeDelete;
   private final RecordCodec codec;
   private final FieldContent content;
   private final KeyNames keys;
@@ -37,6 +38,7 @@ final class OperationSink extends DB {
       Operation first) {
     this.isUpdateReading = spec.isUpdateReading();
     this.isWritingAllFields = spec.shape().isWritingAllFields();
+    this.isRangeDelete = spec.queue().isRangeDelete();
     this.codec = new RecordCodec(spec.shape());
     this.content = content;
     this.keys = keys;
@@ -50,6 +52,9 @@ final class OperationSink extends DB {
   void aimAt(Operation target) {
     operation = target;
     target.index = cursor.index();
+    target.recordCount = 1;
+    target.deletedRecords = 0;
+    target.endKeyLength = 0;
     target.scanLimit = 0;
     target.isAbsent = false;
     target.fieldIndex = NO_FIELD;
@@ -69,8 +74,13 @@ final class OperationSink extends DB {
     operation.isAbsent = true;
   }
 
-  void delete(long keyNumber) {
-    name(OperationType.DELETE, Request.DELETE, keyNumber);
+  /// Deletes `count` consecutive records.
+  void delete(long keyNumber, int count) {
+    name(OperationType.DELETE, isRangeDelete ? Request.DELETE_RANGE : Request.DELETE, keyNumber);
+    operation.recordCount = count;
+    if (isRangeDelete) {
+      operation.endKeyLength = keys.put(operation.endKey(), keyNumber + count);
+    }
   }
 
   void scan(long keyNumber, long limit) {

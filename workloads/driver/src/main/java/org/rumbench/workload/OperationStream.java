@@ -125,7 +125,8 @@ final class OperationStream extends OperationSource {
     }
     if (shared != null && operation.type == OperationType.DELETE && spec.mix().isDeleteOldest()) {
       long ended = shared.endedInserts();
-      draw(operation, operation.index, ended, shared.claimDelete(spec.records() + ended - spec.insertStart()));
+      long batches = (spec.records() + ended - spec.insertStart()) / spec.queue().deleteBatch();
+      draw(operation, operation.index, ended, shared.claimDelete(batches));
       return true;
     }
     return false;

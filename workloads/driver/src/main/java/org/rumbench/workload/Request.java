@@ -9,5 +9,7 @@ public enum Request {
   /// Remove the key; OK also if there was none, when the target cannot know that without a read.
   DELETE,
   /// Deliver up to [Operation#scanLimit] records starting at the key, ascending, through [Operation#addRow].
-  SCAN
+  SCAN,
+  /// Remove all keys from the key to before [Operation#endKey]. Only a bare engine gets this request.
+  DELETE_RANGE
 }

@@ -197,7 +197,7 @@ final class SeededCoreWorkload extends CoreWorkload {
 
   @Override
   public void doTransactionScan(DB db) {
-    long record = existingRecord();
+    long record = spec.queue().isScanFromHead() ? spec.insertStart() : existingRecord();
     sink(db).scan(record, scanLengths.nextLong());
   }
 
@@ -216,7 +216,7 @@ final class SeededCoreWorkload extends CoreWorkload {
   @Override
   public void doTransactionReadModifyWrite(DB db) {
     if (chooser.lastValue().equals(DELETE)) {
-      sink(db).delete(recordToDelete());
+      sink(db).delete(recordToDelete(), deletesOldest() ? spec.queue().deleteBatch() : 1);
       return;
     }
     long record = existingRecord();
@@ -242,13 +242,17 @@ final class SeededCoreWorkload extends CoreWorkload {
     return record;
   }
 
-  /// Whether the delete at the cursor takes the oldest record. While deletes have caught up with the inserts, they
-  /// follow the key distribution, which finds what updates have recreated.
+  /// Whether the delete at the cursor takes the oldest records. While less than a batch is left, deletes take single
+  /// records by the key distribution, which finds what updates have recreated.
   boolean deletesOldest() {
-    return spec.mix().isDeleteOldest() && spec.insertStart() + cursor.deletesBefore() <= newestRecord();
+    return spec.mix().isDeleteOldest() && oldestRecord() + spec.queue().deleteBatch() - 1 <= newestRecord();
+  }
+
+  private long oldestRecord() {
+    return spec.insertStart() + cursor.deletesBefore() * spec.queue().deleteBatch();
   }
 
   private long recordToDelete() {
-    return deletesOldest() ? spec.insertStart() + cursor.deletesBefore() : existingRecord();
+    return deletesOldest() ? oldestRecord() : existingRecord();
   }
 }

@@ -152,11 +152,13 @@ final class StaleReads {
     if (effect == OperationOutcome.Effect.UNKNOWN || owners[place] != number || latest - number > RECENT / 2) {
       unordered.add(number);
     } else if (effect == OperationOutcome.Effect.APPLIED) {
-      int index = indexOf(operation.keyNumber);
-      // The first test saves three cache misses where writes do not overlap.
+      // This test saves three cache misses where writes do not overlap.
       boolean hasBegunLast = begun[place] == events - 1;
-      if (hasBegunLast || !isRecent(newest[index] >> 1) || begun[placeOf(newest[index] >> 1)] < begun[place]) {
-        newest[index] = 2 * number + (operation.before.isOnlyOne ? 0 : 1);
+      for (int i = 0; i < operation.recordCount; i++) {
+        int index = indexOf(operation.keyNumber + i);
+        if (hasBegunLast || !isRecent(newest[index] >> 1) || begun[placeOf(newest[index] >> 1)] < begun[place]) {
+          newest[index] = 2 * number + (operation.before.isOnlyOne ? 0 : 1);
+        }
       }
     }
   }
@@ -201,6 +203,12 @@ final class StaleReads {
     if (isAlone) {
       count(operation.before, true);
     }
+  }
+
+  /// A scan has returned a record whose delete was acknowledged before it began.
+  void onDeletedRow() {
+    reads++;
+    stale++;
   }
 
   /// What was counted since the last call.

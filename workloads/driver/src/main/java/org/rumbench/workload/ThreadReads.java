@@ -19,11 +19,15 @@ final class ThreadReads {
   }
 
   void onWriteBegun(Operation write) {
-    records.onWriteBegun(write.keyNumber, write.index);
+    for (int i = 0; i < write.recordCount; i++) {
+      records.onWriteBegun(write.keyNumber + i, write.index);
+    }
   }
 
   void onWriteEnded(Operation write, OperationOutcome.Effect effect) {
-    records.onWriteEnded(write.keyNumber, effect == OperationOutcome.Effect.APPLIED);
+    for (int i = 0; i < write.recordCount; i++) {
+      records.onWriteEnded(write.keyNumber + i, effect == OperationOutcome.Effect.APPLIED);
+    }
   }
 
   void onReadBegun(Operation get) {

@@ -24,7 +24,8 @@ import org.rumbench.workload.generator.SeededZipfian;
 /// `workload.phaseMixes` is the text of the mixes that phases have of their own.
 /// Defaults are CoreWorkload's. Properties of our own, in addition to YCSB's: `deleteproportion`, `deleteorder`
 /// (`oldest` or `request`), and the inline histogram `fieldlengthblock` and `fieldlengthweights`, which the loader puts
-/// in place of `fieldlengthhistogram`; `ttlseconds` gives every put a TTL.
+/// in place of `fieldlengthhistogram`; `ttlseconds` gives every put a TTL; `deletebatch`, `deletemethod` (`point` or
+/// `range`) and `scanstart` (`request` or `head`) are the [QueueAccess].
 final class WorkloadParser {
   private static final String RAW_PREFIX = "workload.ycsb.";
   private static final Set<String> SETTINGS =
@@ -100,7 +101,8 @@ final class WorkloadParser {
         settings.containsKey("workload.operations") ? settingCount("workload.operations", 0) : fileOperations;
     try {
       OperationMix mix = mix();
-      idleUnless(mix.scan() > 0 || phasesHave("scan"), "minscanlength", "maxscanlength", "scanlengthdistribution");
+      idleUnless(mix.scan() > 0 || phasesHave("scan"), "minscanlength", "maxscanlength", "scanlengthdistribution",
+          "scanstart");
       idleUnless(mix.update() + mix.readModifyWrite() > 0 || phasesHave("update|write"), "writeallfields");
       idleUnless(keyBytes() == 0, "zeropadding");
       WorkloadSpec.Requests requests = requests();
@@ -115,9 +117,13 @@ final class WorkloadParser {
       int padding = whole("zeropadding", 1);
       int retries = whole("core_workload_insertion_retry_limit", 0);
       long ttlMillis = 1_000L * whole("ttlseconds", 0);
+      QueueAccess queue = new QueueAccess(whole("deletebatch", 1),
+          choice("deletemethod", "point", "range").equals("range"),
+          choice("scanstart", "request", "head").equals("head"));
       return new WorkloadSpec(
           name, source, records, insertStart, insertCount, operations, mix, requests, shape, minScan, maxScan,
-          isScanZipfian, isOrdered, padding, retries, updateMode(), keyBytes(), absentShare(), ignored(), ttlMillis);
+          isScanZipfian, isOrdered, padding, retries, updateMode(), keyBytes(), absentShare(), ignored(), ttlMillis,
+          null, queue);
     } catch (InvalidProperty e) {
       throw e;
     } catch (IllegalArgumentException e) {
@@ -141,7 +147,7 @@ final class WorkloadParser {
   }
 
   private OperationMix mix() {
-    idleUnless(share("deleteproportion", 0) > 0, "deleteorder");
+    idleUnless(share("deleteproportion", 0) > 0, "deleteorder", "deletebatch", "deletemethod");
     // Deletes would run out of oldest records, while blind updates recreate others.
     boolean isRecreating = share("deleteproportion", 0) > share("insertproportion", 0)
         && share("updateproportion", 0.05) > 0

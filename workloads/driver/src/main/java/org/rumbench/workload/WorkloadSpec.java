@@ -29,6 +29,7 @@ import org.rumbench.workload.generator.SeededZipfian;
 /// @param ignored        properties of the file that have no effect here though their author may expect one, sorted
 /// @param ttlMillis      TTL of every put, those of the load included; 0 for none
 /// @param replay         the trace that supplies the operations, if any; the other components then only summarize it
+/// @param queue          how deletes and scans treat the oldest records
 public record WorkloadSpec(
     String name,
     String source,
@@ -50,7 +51,8 @@ public record WorkloadSpec(
     double absentShare,
     List<String> ignored,
     long ttlMillis,
-    @Nullable TraceReplay replay) {
+    @Nullable TraceReplay replay,
+    QueueAccess queue) {
   /// Most records a workload may have: record numbers index arrays of the oracle.
   public static final long MAX_RECORDS = 1L << 30;
 
@@ -59,6 +61,9 @@ public record WorkloadSpec(
 
   /// Longest such key: its digits are a number below 2^62.
   public static final int MAX_KEY_BYTES = 204;
+
+  /// The digits of the highest record number.
+  private static final int RECORD_DIGITS = 10;
 
   /// How operations choose among records.
   ///
@@ -140,6 +145,29 @@ public record WorkloadSpec(
     if (requests.distribution() == RequestDistribution.LATEST && records < 2) {
       throw new IllegalArgumentException("requestdistribution=latest needs recordcount 2 or more, found " + records);
     }
+    if (queue.hasBatches() && !mix.isDeleteOldest()) {
+      throw new IllegalArgumentException("deletebatch and deletemethod=range need deleteorder=oldest");
+    }
+    if (queue.deleteBatch() > insertCount && replay == null) {
+      throw new IllegalArgumentException(
+          "deletebatch is " + queue.deleteBatch() + ", more than the " + insertCount + " records that are loaded");
+    }
+    boolean sortsByNumber = isOrdered && (keyBytes > 0 || zeroPadding >= RECORD_DIGITS);
+    if ((queue.isRangeDelete() || queue.isScanFromHead()) && !sortsByNumber) {
+      throw new IllegalArgumentException((queue.isRangeDelete() ? "deletemethod=range" : "scanstart=head")
+          + " needs keys that sort by age; set insertorder=ordered and zeropadding=" + RECORD_DIGITS);
+    }
+  }
+
+  /// A workload with [QueueAccess#NONE].
+  public WorkloadSpec(
+      String name, String source, long records, long insertStart, long insertCount, long operationCount,
+      OperationMix mix, Requests requests, RecordShape shape, int minScanLength, int maxScanLength,
+      boolean isScanZipfian, boolean isOrdered, int zeroPadding, int insertRetries, UpdateMode updateMode, int keyBytes,
+      double absentShare, List<String> ignored, long ttlMillis, @Nullable TraceReplay replay) {
+    this(name, source, records, insertStart, insertCount, operationCount, mix, requests, shape, minScanLength,
+        maxScanLength, isScanZipfian, isOrdered, zeroPadding, insertRetries, updateMode, keyBytes, absentShare, ignored,
+        ttlMillis, replay, QueueAccess.NONE);
   }
 
   /// A generated workload.
@@ -213,7 +241,7 @@ public record WorkloadSpec(
         shape.histogramBlockBytes(), shape.histogramWeights(), 1, shape.isWritingAllFields());
     return new WorkloadSpec(name, source, records, insertStart, insertCount, operationCount, mix, requests, zeros,
         minScanLength, maxScanLength, isScanZipfian, isOrdered, zeroPadding, insertRetries, updateMode, keyBytes,
-        absentShare, ignored, ttlMillis, replay);
+        absentShare, ignored, ttlMillis, replay, queue);
   }
 
   /// Whether some put has a TTL.

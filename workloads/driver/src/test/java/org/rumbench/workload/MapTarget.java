@@ -67,6 +67,11 @@ final class MapTarget implements KeyValueTarget {
         yield OperationOutcome.OK;
       }
       case DELETE -> records.remove(key) == null ? OperationOutcome.NOT_FOUND : OperationOutcome.OK;
+      case DELETE_RANGE -> {
+        String end = operation.endKey().getStringWithoutLengthAscii(0, operation.endKeyLength());
+        ((TreeMap<String, byte[]>) records).subMap(key, end).clear();
+        yield OperationOutcome.OK;
+      }
       case SCAN -> {
         ((TreeMap<String, byte[]>) records).tailMap(key).entrySet().stream()
             .limit(operation.scanLimit())

@@ -44,6 +44,10 @@ final class CellObstacles {
         List.of(cell.design(), settings.under(Settings.ENGINE_PREFIX + cell.design() + ".")),
         _ -> Engines.named(cell.design(), settings));
     WorkloadSpec spec = ExperimentPlan.workload(settings);
+    if (spec.queue().hasBatches() && !settings.target().isBare()) {
+      return Optional.of(cell.design() + " has no " + (spec.queue().isRangeDelete() ? "range deletes" : "delete batches")
+          + " in a cluster; set target=engine");
+    }
     Optional<TargetFactory> outside = Targets.of(settings);
     if (outside.isPresent()) {
       return outside.get().obstacle(cell.design(), spec).map(reason -> reason + "; choose other engines, or another workload");
@@ -54,6 +58,9 @@ final class CellObstacles {
     if (PhaseWork.hasScans(settings, cell.phases()) && !factory.capabilities().contains(Capability.ORDERED_SCAN)) {
       return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name()
           + " needs; choose another design, or a workload without scans");
+    }
+    if (spec.queue().isRangeDelete() && !factory.capabilities().contains(Capability.RANGE_DELETE)) {
+      return Optional.of(cell.design() + " has no range deletes; choose another design, or deletemethod=point");
     }
     if (spec.hasTtls() && !factory.capabilities().contains(Capability.EXPIRY)) {
       return Optional.of(cell.design() + " has no expiry; set "

@@ -70,6 +70,7 @@ public final class ClientPort implements KeyValueTarget {
           request.put(operation.key(), 0, operation.keyLength(), operation.value(), 0, operation.valueLength())
               .ttlMillis(operation.ttlMillis()).overwriting();
       case DELETE -> request.delete(operation.key(), 0, operation.keyLength()).overwriting();
+      case DELETE_RANGE -> throw new UnsupportedOperationException("a cluster has no range deletes");
       case SCAN -> {
         operation.clearRows();
         request.scan(operation.key(), 0, operation.keyLength(), operation.scanLimit());

@@ -120,7 +120,7 @@ final class EnginePort implements KeyValueTarget {
       outcome = switch (operation.request()) {
         case GET -> get(operation);
         case SCAN -> scan(operation);
-        case PUT, DELETE -> write(operation, completion, retried);
+        case PUT, DELETE, DELETE_RANGE -> write(operation, completion, retried);
       };
     } catch (RuntimeException e) {
       outcome = failed(e);

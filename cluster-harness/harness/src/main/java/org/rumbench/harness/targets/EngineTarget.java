@@ -198,6 +198,9 @@ public final class EngineTarget implements MeasuredTarget {
       } else if (operation.request() == Request.PUT) {
         batch.put(operation.key(), 0, operation.keyLength(), next, expiryMillis(operation.ttlMillis()),
             operation.value(), 0, operation.valueLength());
+      } else if (operation.request() == Request.DELETE_RANGE) {
+        batch.deleteRange(operation.key(), 0, operation.keyLength(), operation.endKey(), 0, operation.endKeyLength(),
+            next);
       } else {
         batch.delete(operation.key(), 0, operation.keyLength(), next);
       }
