@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// A small immutable set of range tombstones, sorted by first key. Any thread.
 ///
 /// Where a range tombstone is stored does not matter for reads: they check the range tombstones of all memtables and
-/// tables, so files may be cut anywhere. The cost of a look-up is linear in the number of those that begin at or before
-/// the key.
+/// tables, so files may be cut anywhere. A look-up is a binary search, and then visits those that overlap.
 public final class RangeTombstones {
   /// The empty set.
   public static final RangeTombstones NONE = new RangeTombstones(List.of());
@@ -22,9 +21,16 @@ public final class RangeTombstones {
           .thenComparingLong(RangeTombstone::sequence);
 
   private final List<RangeTombstone> sorted;
+  /// The highest end among those up to each index.
+  private final KeyBytes[] reach;
 
   private RangeTombstones(List<RangeTombstone> sorted) {
     this.sorted = sorted;
+    this.reach = new KeyBytes[sorted.size()];
+    for (int i = 0; i < reach.length; i++) {
+      KeyBytes end = sorted.get(i).to();
+      reach[i] = i > 0 && reach[i - 1].compareTo(end) > 0 ? reach[i - 1] : end;
+    }
   }
 
   /// A set of the given ones, in any order; duplicates are dropped.
@@ -90,11 +96,8 @@ public final class RangeTombstones {
   /// [Long#MIN_VALUE] when there is none.
   public long versionOver(DirectBuffer key, int offset, int length, long maxSequence) {
     long highest = Long.MIN_VALUE;
-    for (int i = 0; i < sorted.size(); i++) {
+    for (int i = lastBegunAt(key, offset, length); i >= 0 && reach[i].compareTo(key, offset, length) > 0; i--) {
       RangeTombstone one = sorted.get(i);
-      if (one.from().compareTo(key, offset, length) > 0) {
-        break;
-      }
       if (one.version() > highest
           && one.sequence() <= maxSequence
           && one.to().compareTo(key, offset, length) > 0) {
@@ -102,5 +105,20 @@ public final class RangeTombstones {
       }
     }
     return highest;
+  }
+
+  /// The index of the last one that begins at or before the key; -1 if there is none.
+  private int lastBegunAt(DirectBuffer key, int offset, int length) {
+    int low = 0;
+    int high = reach.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (sorted.get(middle).from().compareTo(key, offset, length) > 0) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low - 1;
   }
 }

@@ -1,0 +1,46 @@
+package org.rumbench.lsm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.rumbench.lsm.record.KeyBytes;
+import org.rumbench.lsm.record.RangeTombstone;
+import org.rumbench.lsm.record.RangeTombstones;
+import org.rumbench.runtime.Seeds;
+
+/// The search for the range tombstones over a key agrees with a test of every one.
+final class RangeTombstonesTest {
+  static LongStream seeds() {
+    return Seeds.of(50);
+  }
+
+  private static KeyBytes key(int number) {
+    return KeyBytes.of(new byte[] {(byte) number});
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void findsTheHighestVisibleVersion(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<RangeTombstone> all = IntStream.range(0, random.nextInt(40)).mapToObj(sequence -> {
+      int from = random.nextInt(150);
+      int length = 1 + random.nextInt(random.nextInt(8) == 0 ? 100 : 5);
+      return new RangeTombstone(key(from), key(from + length), random.nextInt(100), sequence);
+    }).toList();
+    RangeTombstones ranges = RangeTombstones.of(all);
+
+    for (int number = 0; number < 256; number++) {
+      KeyBytes key = key(number);
+      long bound = random.nextInt(50);
+      long expected = all.stream()
+          .filter(one -> one.from().compareTo(key) <= 0 && key.compareTo(one.to()) < 0 && one.sequence() <= bound)
+          .mapToLong(RangeTombstone::version).max().orElse(Long.MIN_VALUE);
+      assertThat(ranges.versionOver(key.asBuffer(), 0, 1, bound)).as("key %d", number).isEqualTo(expected);
+    }
+  }
+}
