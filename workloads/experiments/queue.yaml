@@ -2,14 +2,14 @@ name: queue
 group: Compare designs
 question: What does a scan from the head of a queue cost as deletes add up, with point deletes and with range deletes?
 description: >
-  A bare engine with 4 MiB of memory holds a queue of 50,000 records of 200 B, in key order. For every 100 inserts or so,
-  a consumer deletes the 100 oldest records, one by one or as one range, and a scan asks for the first live record.
-  The scans are spread over the whole run, so the average one follows half of the deletes. Compaction removes tombstones
-  meanwhile.
+  A bare engine with 4 MiB of memory holds a queue of 30,000 records of 200 B, in key order. For every 100 inserts, a
+  consumer deletes the 100 oldest records, one by one or as one range. About 400 scans for the first live record are
+  spread over the run, so the average scan follows half of the deletes. Compaction removes tombstones meanwhile.
 next: >
-  Our designs step over every key that a range delete covers, whereas RocksDB seeks past them. That cost belongs to our
-  implementation, not to the designs.
-answer: {metrics: [scan-file-reads, read-p50]}
+  Our designs step over every key that a range delete covers, and do not compact earlier for it; RocksDB seeks past
+  those keys. That cost belongs to our implementation, not to the designs. A scan reads no file while the deleted
+  records fit in the cache, whose size differs by design.
+answer: {metrics: [scan-file-reads, scan-p50]}
 designs: [leveled, size-tiered, wisckey, rocksdb-leveled]
 optional: [rocksdb-leveled]
 settings:
@@ -17,27 +17,30 @@ settings:
   floor: false
   storage: channel
   memory.budgetMiB: 4
-  workload: {spec: delete, records: 50000, update: whole-record, overwrites: 0}
+  workload: {spec: delete, records: 30000, update: whole-record, overwrites: 0}
   workload.ycsb:
     fieldcount: 1
     fieldlength: 200
     insertorder: ordered
     zeropadding: 10
     readproportion: 0
-    insertproportion: 0.98
-    # With batches of 100, a run deletes about as many records as it has operations.
-    deleteproportion: 0.01
     deletebatch: 100
-    scanproportion: 0.01
+    scanproportion: 400
     scanstart: head
     minscanlength: 1
     maxscanlength: 1
-  run: {arrival: closed, inFlight: 1, seconds: 120}
-phases: [run]
+  max: {inFlight: 1, seconds: 120}
+phases: [max]
+aliases:
+  # The proportions are weights, so that every point has about as many scans.
+  deletes:
+    max.operations: "{}"
+    workload.ycsb.insertproportion: "{}"
+    workload.ycsb.deleteproportion: "{}e-2"
 sweep:
-  run.operations: [10000, 30000, 100000]
+  deletes: [10000, 50000]
   workload.ycsb.deletemethod: [point, range]
 labels:
-  run.operations: "{} deleted records"
+  deletes: "about {} deletes"
   workload.ycsb.deletemethod: "{} deletes"
-figures: [scan-file-reads, read-p50]
+figures: [scan-file-reads, scan-p50]

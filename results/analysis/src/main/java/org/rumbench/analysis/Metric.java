@@ -297,6 +297,11 @@ public final class Metric {
   public static final Metric SCAN_FILE_BYTES = core("scan-file-bytes", MetricFamily.SCAN_BYTES,
       "Read amplification, engine: file bytes per scan", "B", LOWER, COUNT,
       FileReads::bytesPerScan);
+  /// Median service time of scans in the closed loop, for scans too slow to be offered at a common rate.
+  public static final Metric SCAN_P50 = core("scan-p50", MetricFamily.MEDIAN_LATENCY,
+      "Time per scan p50", "ms", LOWER, TIMED, Phase.MAX,
+      phase -> CellValues.millis(phase.latency("SCAN", LatencyKind.SERVICE).filter(scans -> scans.supports(0.5)),
+          LatencySummary::p50Nanos));
   /// CPU time of the JIT compiler's threads.
   public static final Metric JIT_CPU = core("jit-cpu", MetricFamily.OTHER,
       "JIT compiler CPU time", "s", Direction.NONE, TIMED, Phase.RUN, CellValues::compilerSeconds);
