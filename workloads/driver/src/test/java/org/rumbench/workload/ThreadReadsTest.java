@@ -64,6 +64,19 @@ final class ThreadReadsTest extends DriverFixture {
     assertThat(result.staleness().reads()).isGreaterThanOrEqualTo(workload.equals("e") ? 0 : OPERATIONS / 8);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"point", "range"})
+  void clientsDeleteEachBatchOnce(String method) {
+    start(QueueAccessTest.queue("deleteproportion=0.04 deletemethod=" + method), _ -> target);
+
+    PhaseResult result = runClients();
+
+    long deleted = 10 * result.count(OperationType.DELETE, OperationOutcome.OK);
+    assertThat(target.records).hasSize((int) (1000 + result.count(OperationType.INSERT, OperationOutcome.OK) - deleted));
+    assertThat(result.staleness().stale() + result.totals().missing()).isZero();
+    assertThat(live.extent().lowBytes()).isEqualTo(target.liveBytes());
+  }
+
   @Test
   void insertsLeaveNoGapWhenTheMixChanges() {
     start(spec("d"), _ -> target);

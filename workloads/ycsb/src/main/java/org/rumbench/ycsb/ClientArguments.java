@@ -141,6 +141,10 @@ final class ClientArguments {
       throw new UserException("deleteproportion is " + properties.getProperty("deleteproportion")
           + ", but the stock client cannot delete; use ./rumbench run, or add -p deleteproportion=0");
     }
+    if (!isLoading(properties) && "head".equalsIgnoreCase(properties.getProperty("scanstart"))) {
+      throw new UserException("scanstart is head, which the stock client lacks; use ./rumbench run, "
+          + "or add -p scanstart=request");
+    }
     properties.replace("requestdistribution", "ycsb-compat", "zipfian");
     if ("zipfian-exact".equals(properties.getProperty("requestdistribution"))) {
       throw new UserException("requestdistribution is zipfian-exact, which the stock client lacks; use ./rumbench run, "

@@ -42,6 +42,9 @@ public record KeyForecast(double loadWrite, double write, double space) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     WorkloadProfile workload = WorkloadProfile.of(settings);
     CellScript script = workload.script();
+    if (spec.queue().hasBatches()) {
+      throw new IllegalArgumentException("batches of deletes cannot be forecast; measure them with ./rumbench run");
+    }
     checkDeletes(workload.share(OperationType.DELETE), 1 - workload.share(OperationType.READ)
         - workload.share(OperationType.SCAN));
     long keys = spec.records() + Math.round(script.inWarmUp(OperationType.INSERT));

@@ -59,6 +59,8 @@ public record Question(
           "--set workload.overwrites: must be above 0 and at most " + WorkloadProfile.MAX_OVERWRITES);
     }
     WorkloadProfile workload = WorkloadProfile.of(plan.base());
+    UserException.require(!workload.spec().queue().hasBatches(),
+        "batches of deletes cannot be forecast; measure them with ./rumbench run");
     int digits = Long.toString((long) (dataBytes / workload.recordBytes())).length();
     if (workload.spec().isOrdered() && workload.spec().keyBytes() == 0 && workload.spec().zeroPadding() < digits) {
       // Ordered keys grow with the number of records. Padding gives every scale the keys of the real size.

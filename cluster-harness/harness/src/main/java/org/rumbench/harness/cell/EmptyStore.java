@@ -24,7 +24,7 @@ public final class EmptyStore {
   /// The plan's notice for a cell; empty if the store will keep its records.
   public static String notice(PlannedCell cell, WorkloadSpec spec) {
     OperationMix mix = spec.mix();
-    double deletes = mix.shareOf(OperationType.DELETE);
+    double deletes = mix.shareOf(OperationType.DELETE) * spec.queue().deleteBatch();
     double shrinkage = deletes - mix.shareOf(OperationType.INSERT);
     // A blind update recreates a deleted record; one that reads first does not.
     double recreations = spec.isUpdateReading() ? 0 : mix.shareOf(OperationType.UPDATE);

@@ -73,7 +73,7 @@ final class KeyMemory {
       return new Need((double) spec.records(), Math.min((double) spec.records(), spec.mix().delete()), hasDirectory);
     }
     double inserts = operations(settings, phases, OperationType.INSERT);
-    double deletes = operations(settings, phases, OperationType.DELETE);
+    double deletes = operations(settings, phases, OperationType.DELETE) * spec.queue().deleteBatch();
     double purged = settings.target().isBare() && spec.mix().isDeleteOldest()
         ? Math.clamp(deletes - spec.insertCount(), 0, inserts)
         : 0;

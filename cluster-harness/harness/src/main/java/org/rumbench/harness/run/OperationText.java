@@ -29,10 +29,11 @@ final class OperationText {
     if (spec.replay() != null || !PhaseWork.hasScans(cell.configuration(), cell.phases())) {
       return "";
     }
-    return spec.minScanLength() == spec.maxScanLength()
+    String lengths = spec.minScanLength() == spec.maxScanLength()
         ? "of length " + spec.maxScanLength()
         : "of length " + spec.minScanLength() + " to " + spec.maxScanLength()
             + (spec.isScanZipfian() ? ", mostly short" : "");
+    return lengths + (spec.queue().isScanFromHead() ? ", from the first key" : "");
   }
 
   static String deletes(PlannedCell cell) {
@@ -42,8 +43,10 @@ final class OperationText {
       return "";
     }
     if (mix.isDeleteOldest()) {
-      return "the oldest record first"
-          + (mix.delete() > mix.insert() ? "; once past the newest, by the key distribution" : "");
+      int batch = spec.queue().deleteBatch();
+      return (batch == 1 ? "the oldest record first" : "the " + batch + " oldest records at a time")
+          + (spec.queue().isRangeDelete() ? ", as one range" : "")
+          + (mix.delete() * batch > mix.insert() ? "; once past the newest, by the key distribution" : "");
     }
     return mix.update() == 0 || spec.isUpdateReading()
         ? "by the key distribution; nothing recreates a deleted record, so more and more find none"

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 
@@ -36,6 +38,19 @@ class CellObstaclesTest {
     assertThat(terminal.toString(StandardCharsets.UTF_8).lines().filter(line -> line.contains("not applicable")))
         .containsExactly("notice: not applicable at workload.spec=e: bitcask has no ordered scan, which workload e needs; "
             + "choose another design, or a workload without scans");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+      "bitcask, engine, bitcask has no range deletes; choose",
+      "leveled, embedded, leveled has no range deletes in a cluster; set target=engine"})
+  void rangeDeletesAreRefusedBeforeAnythingIsWritten(String design, String target, String message) throws IOException {
+    String file = file("{designs: [" + design + "], settings: {target: " + target + ", workload.spec: delete, "
+        + "workload.ycsb: {deletemethod: range, insertorder: ordered, zeropadding: 10}}}");
+
+    assertThatThrownBy(() -> run().run(file, Map.of(), directory.resolve("out"))).isInstanceOf(UserException.class)
+        .hasMessageStartingWith("nothing can be measured: " + message);
+    assertThat(directory.resolve("out")).doesNotExist();
   }
 
   @Test
