@@ -58,7 +58,8 @@ final class QueueAccessTest extends DriverFixture {
   void aLongBatchOnAnInlineTargetDoesNotRecurse() {
     target.isInline = true;
     Driver driver = driver(spec("delete", "workload.records", "50000", "workload.ycsb.fieldcount", "1",
-        "workload.ycsb.deletebatch", "50000", "workload.ycsb.deleteproportion", "1"));
+        "workload.ycsb.deletebatch", "50000", "workload.ycsb.readproportion", "0",
+        "workload.ycsb.insertproportion", "0"));
     loop.run(driver, new DrivenPhase.Load("load", 1));
 
     loop.run(driver, DrivenPhase.Max.forOperations("max", 1, 1));

@@ -68,11 +68,13 @@ final class ThreadReadsTest extends DriverFixture {
   @ValueSource(strings = {"point", "range"})
   void clientsDeleteEachBatchOnce(String method) {
     start(QueueAccessTest.queue("deleteproportion=0.04 deletemethod=" + method), _ -> target);
+    int before = target.records.size();
 
     PhaseResult result = runClients();
 
     long deleted = 10 * result.count(OperationType.DELETE, OperationOutcome.OK);
-    assertThat(target.records).hasSize((int) (1000 + result.count(OperationType.INSERT, OperationOutcome.OK) - deleted));
+    long inserted = result.count(OperationType.INSERT, OperationOutcome.OK);
+    assertThat(target.records).hasSize(Math.toIntExact(before + inserted - deleted));
     assertThat(result.staleness().stale() + result.totals().missing()).isZero();
     assertThat(live.extent().lowBytes()).isEqualTo(target.liveBytes());
   }
