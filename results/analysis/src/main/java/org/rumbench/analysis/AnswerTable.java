@@ -35,7 +35,7 @@ public record AnswerTable(
   private static final int MAX_COLUMNS = 8;
   private static final Map<Metric, String> UNITS = Map.of(Metric.ENGINE_WRITE, "per client byte",
       Metric.FILE_READS, "file reads per get", Metric.REQUEST_FILE_READS, "per get or scan",
-      Metric.SCAN_FILE_READS, "file reads per scan", Metric.ENGINE_SPACE_MEAN, "per live byte");
+      Metric.ENGINE_SPACE_MEAN, "per live byte");
   private static final Entry ABSENT = Entry.alone(Double.NaN, false);
 
   /// A metric with its heading.

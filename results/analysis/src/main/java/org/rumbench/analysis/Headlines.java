@@ -66,7 +66,7 @@ public final class Headlines {
       case "table-write" -> "Write amp. without WAL";
       case "table-read" -> "SSTables per read";
       case "file-reads", "request-file-reads" -> "Read amplification";
-      case "scan-file-reads" -> "Scan read amplification";
+      case "scan-file-reads" -> "File read count";
       case "read-bytes" -> "Read amplification in bytes";
       case "file-bytes" -> "File bytes per get";
       case "read-sources" -> "Sources per read";

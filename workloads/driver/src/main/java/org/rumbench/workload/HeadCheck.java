@@ -1,8 +1,8 @@
 package org.rumbench.workload;
 
-/// Checks that a scan from the head of a queue begins with the oldest live record. An engine that ignored a range delete
-/// would otherwise look fast. It checks nothing once a record was overwritten, which may have recreated a deleted one.
-/// One owner, who must be the only writer.
+/// Checks that a scan from the head of a queue begins with the oldest live record. An engine that ignored a range
+/// delete would otherwise look fast. It checks nothing once a record was overwritten, which may have recreated a
+/// deleted one. One owner, who must be the only writer.
 final class HeadCheck {
   private final LiveBytes liveBytes;
   private final OperationSource keys;

@@ -45,8 +45,8 @@ final class CellObstacles {
         _ -> Engines.named(cell.design(), settings));
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     if (spec.queue().hasBatches() && !settings.target().isBare()) {
-      return Optional.of(cell.design() + " has no " + (spec.queue().isRangeDelete() ? "range deletes" : "delete batches")
-          + " in a cluster; set target=engine");
+      String missing = spec.queue().isRangeDelete() ? "range deletes" : "delete batches";
+      return Optional.of(cell.design() + " has no " + missing + " in a cluster; set target=engine");
     }
     Optional<TargetFactory> outside = Targets.of(settings);
     if (outside.isPresent()) {
