@@ -17,6 +17,8 @@ settings:
   floor: false
   storage: channel
   memory.budgetMiB: 4
+  # A small JVM needs no cooldown between cells.
+  jvm.heapMiB: 192
   workload: {spec: delete, records: 30000, update: whole-record, overwrites: 0}
   workload.ycsb:
     fieldcount: 1
