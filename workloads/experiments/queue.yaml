@@ -8,7 +8,8 @@ description: >
 next: >
   Our designs step over every key that a range delete covers, and do not compact earlier for it; RocksDB seeks past
   those keys. That cost belongs to our implementation, not to the designs. A scan reads no file while the deleted
-  records fit in the cache, whose size differs by design.
+  records fit in the cache, so its size, which differs by design, decides the reads at 10,000 deletes. The values are
+  those of a queue whose tombstones still pile up, so the warning that it is in no steady state is expected.
 answer: {metrics: [scan-file-reads, scan-p50]}
 designs: [leveled, size-tiered, wisckey, rocksdb-leveled]
 optional: [rocksdb-leveled]

@@ -32,7 +32,11 @@ final class RangeTombstonesTest {
       int length = 1 + random.nextInt(random.nextInt(8) == 0 ? 100 : 5);
       return new RangeTombstone(key(from), key(from + length), random.nextInt(100), sequence);
     }).toList();
-    RangeTombstones ranges = RangeTombstones.of(all);
+    RangeTombstones ranges = RangeTombstones.of(all.subList(0, all.size() / 2));
+    for (RangeTombstone one : all.subList(all.size() / 3, all.size())) {
+      ranges = ranges.with(one);
+    }
+    assertThat(ranges.asList()).isEqualTo(RangeTombstones.of(all).asList());
 
     for (int number = 0; number < 256; number++) {
       KeyBytes key = key(number);

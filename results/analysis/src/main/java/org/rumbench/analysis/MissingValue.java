@@ -30,7 +30,7 @@ public final class MissingValue {
       boolean isOfBacklog = isSkipped(metric, cell) && !cell.hasMark(MarkKind.OVERLOADED);
       return Optional.of(isOfBacklog ? "backlog grows" : "rate too high");
     }
-    if (metric.isLatency()) {
+    if (metric.isLatency() || metric.equals(Metric.SCAN_P50)) {
       return ScarcePercentiles.reason(metric, cell).filter(_ -> !isSkipped(metric, cell));
     }
     if (metric.family().has(Trait.PER_WRITE) && AgedStore.hasFewWrites(cell)) {

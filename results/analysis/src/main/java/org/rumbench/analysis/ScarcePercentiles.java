@@ -8,6 +8,7 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.rumbench.result.Cell;
+import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.OperationGroup;
 import org.rumbench.result.Phase;
@@ -23,6 +24,10 @@ final class ScarcePercentiles {
 
   /// A warning if the metric is a percentile for which some design had too few samples.
   static Optional<Warning> warning(Metric metric, List<CellSummary> summaries, Remedies remedies) {
+    if (summaries.stream().anyMatch(each -> hasFewScans(metric, each.shown()))) {
+      return Optional.of(new Warning(Warning.Group.TOO_SHORT, Headlines.noun(metric), Remedy.advice("scan more often"),
+          Headlines.title(metric) + " needs 20 scans."));
+    }
     Matcher key = KEY.matcher(metric.key());
     if (!key.matches() || !metric.isPerPhase()) {
       return Optional.empty();
@@ -44,10 +49,18 @@ final class ScarcePercentiles {
 
   /// In two words, why a complete cell has no value; empty if the metric is no percentile of one of its phases.
   static Optional<String> reason(Metric metric, Cell cell) {
+    if (hasFewScans(metric, cell)) {
+      return Optional.of("few samples");
+    }
     Matcher key = KEY.matcher(metric.key());
     return cell.phase(OfferedRate.phaseOf(metric))
         .filter(phase -> key.matches() && !phase.isClosedLoop())
         .map(phase -> samples(key, phase) == 0 ? "no " + key.group(1) + "s" : "few samples");
+  }
+
+  private static boolean hasFewScans(Metric metric, Cell cell) {
+    return metric.equals(Metric.SCAN_P50) && cell.isComplete() && cell.phase(Phase.MAX)
+        .flatMap(phase -> phase.latency("SCAN", LatencyKind.SERVICE)).filter(scans -> !scans.supports(0.5)).isPresent();
   }
 
   private static long samples(Matcher key, Phase phase) {

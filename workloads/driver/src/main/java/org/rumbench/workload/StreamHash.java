@@ -33,6 +33,10 @@ public final class StreamHash {
     hash = Mix64.of(hash ^ operation.fieldIndex);
     hash = Mix64.of(hash ^ operation.scanLimit);
     hash = bytes(hash, operation.payload, operation.payloadLength);
+    if (operation.recordCount > 1 || operation.request == Request.DELETE_RANGE) {
+      hash = Mix64.of(hash ^ operation.recordCount);
+      hash = Mix64.of(hash ^ operation.endKeyLength);
+    }
     sum += hash;
     count++;
   }

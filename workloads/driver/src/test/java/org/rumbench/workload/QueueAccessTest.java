@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,13 @@ final class QueueAccessTest extends DriverFixture {
       assertConsistent(result);
       assertThat(result.totals().wrongValues() + result.totals().missing() + result.staleness().stale()).isZero();
     }
+  }
+
+  @Test
+  void theFingerprintTellsBatchesAndRangesApart() {
+    assertThat(Stream.of("deletebatch=1", "deletebatch=1 deletemethod=range", "", "deletemethod=range")
+        .map(properties -> Driver.streamHash(queue(properties), Entropy.of(Seeds.one(153)), 200).hex()))
+        .doesNotHaveDuplicates();
   }
 
   @Test

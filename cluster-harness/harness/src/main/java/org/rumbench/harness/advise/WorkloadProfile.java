@@ -99,7 +99,7 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
 
   /// The records to load so that the inserts of the warm-up bring them to `records`.
   long loadedRecords(long records) {
-    return Math.round(records / (1 + Math.max(0, script.growth())));
+    return Math.round(records / (1 + Math.max(0, script.growth(spec))));
   }
 
   private Popularity popularity(double keys) {

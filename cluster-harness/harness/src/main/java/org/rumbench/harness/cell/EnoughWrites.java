@@ -43,7 +43,7 @@ final class EnoughWrites {
       String what = String.format(Locale.ROOT, "amplification: %s wrote %.1f times the data, fewer than %d; ",
           isWarmedUp ? "its phase" : "the phases", times, ENOUGH_TIMES);
       return Optional.of(new Mark(MarkKind.UNSETTLED, MarkCause.TOO_FEW_WRITES, what + (isWarmedUp
-          ? remedy(script)
+          ? remedy(script, spec)
           : isTrace ? "replay a longer trace" : "let a phase write more, the same for every design")));
     }
     List<PhaseResult> timed = after.stream().filter(each -> !hasDoneItsOperations(each)).toList();
@@ -54,11 +54,11 @@ final class EnoughWrites {
                 + " ended by time, so a faster design wrote more; limit it by operations, and allow enough seconds"));
   }
 
-  private static String remedy(CellScript script) {
+  private static String remedy(CellScript script, WorkloadSpec spec) {
     if (script.overwrites(CellScript.Kind.COUNTED) == 0) {
       return "compare amplifications under a workload that writes more";
     }
-    return "raise workload.overwrites" + (script.growth() > 0 ? ", which also makes the store larger" : "");
+    return "raise workload.overwrites" + (script.growth(spec) > 0 ? ", which also makes the store larger" : "");
   }
 
   /// The warning for a window that is shorter than the cycle of the largest compaction.

@@ -128,8 +128,8 @@ public record CellScript(
   }
 
   /// The records that the warm-up adds, per loaded record; negative if it deletes more.
-  public double growth() {
-    double added = inWarmUp(OperationType.INSERT) - inWarmUp(OperationType.DELETE);
+  public double growth(WorkloadSpec spec) {
+    double added = inWarmUp(OperationType.INSERT) - inWarmUp(OperationType.DELETE) * spec.queue().deleteBatch();
     return added / (double) Math.max(1, records);
   }
 

@@ -144,7 +144,7 @@ public final class DataSize {
       point.designs().forEach(design ->
           cachedData(design, point.configuration()).ifPresent(reason -> notices.add(design + ": " + reason)));
       WorkloadSpec spec = point.workload();
-      double growth = point.script().growth();
+      double growth = point.script().growth(spec);
       if (1 + growth > MAX_SIZE_RATIO && !spec.hasTtls()) {
         notices.add(String.format(Locale.ROOT,
             "the counted inserts grow the data to %.1f times the loaded size; %s lowers that",

@@ -1,6 +1,8 @@
 package org.rumbench.lsm.record;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -25,9 +27,14 @@ public final class RangeTombstones {
   private final KeyBytes[] reach;
 
   private RangeTombstones(List<RangeTombstone> sorted) {
+    this(sorted, new KeyBytes[0], 0);
+  }
+
+  /// The first `kept` entries of `earlier` are still right.
+  private RangeTombstones(List<RangeTombstone> sorted, KeyBytes[] earlier, int kept) {
     this.sorted = sorted;
-    this.reach = new KeyBytes[sorted.size()];
-    for (int i = 0; i < reach.length; i++) {
+    this.reach = Arrays.copyOf(earlier, sorted.size());
+    for (int i = kept; i < reach.length; i++) {
       KeyBytes end = sorted.get(i).to();
       reach[i] = i > 0 && reach[i - 1].compareTo(end) > 0 ? reach[i - 1] : end;
     }
@@ -40,9 +47,14 @@ public final class RangeTombstones {
 
   /// This set with one added.
   public RangeTombstones with(RangeTombstone one) {
-    List<RangeTombstone> all = new ArrayList<>(sorted);
-    all.add(one);
-    return of(all);
+    int place = -1 - Collections.binarySearch(sorted, one, ORDER);
+    if (place < 0) {
+      return this;
+    }
+    List<RangeTombstone> all = new ArrayList<>(sorted.size() + 1);
+    all.addAll(sorted);
+    all.add(place, one);
+    return new RangeTombstones(all, reach, place);
   }
 
   /// This set and another.
@@ -62,7 +74,7 @@ public final class RangeTombstones {
 
   /// All, sorted.
   public List<RangeTombstone> asList() {
-    return sorted;
+    return Collections.unmodifiableList(sorted);
   }
 
   /// The parts of these that lie between `from` (inclusive; null: the first key) and `to` (exclusive; null: the end).
