@@ -152,9 +152,12 @@ public final class EngineStore implements Store {
     if (!setup.factory().capabilities().contains(Capability.RANGE_DELETE)) {
       throw new UnsupportedOperationException(setup.factory().name() + " has no range deletes; delete each key");
     }
-    Arguments.checkKey(to);
+    if (Arrays.compareUnsigned(from, to) > 0) {
+      throw new IllegalArgumentException("the end of a range is below its start; swap them");
+    }
     byte[] first = from.length == 0 ? LOWEST_KEY : from;
-    if (!Arrays.equals(first, to)) {
+    if (Arrays.compareUnsigned(first, to) < 0) {
+      Arguments.checkKey(to);
       write(RecordKind.RANGE_TOMBSTONE, first, to);
     }
   }

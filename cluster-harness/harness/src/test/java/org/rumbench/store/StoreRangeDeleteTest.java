@@ -21,9 +21,11 @@ final class StoreRangeDeleteTest {
 
       store.deleteRange("key2", "key4");
       store.deleteRange("key5", "key5");
+      store.deleteRange("", "");
       store.deleteRange("", "key1");
 
-      assertThatThrownBy(() -> store.deleteRange("key5", "key1")).isInstanceOf(IllegalArgumentException.class);
+      assertThatThrownBy(() -> store.deleteRange("key5", "key1")).isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("below its start");
       assertThatThrownBy(() -> store.deleteRange("key1", "")).isInstanceOf(IllegalArgumentException.class);
       assertThat(store.scan("", 10)).extracting(Map.Entry::getKey).containsExactly("key1", "key4", "key5");
     }

@@ -158,7 +158,10 @@ final class Planner {
 
   /// What the command line and its workload give without the experiment.
   private PointSettings asked() {
-    PointSettings alone = precedence.merge(given, List.of());
+    // A queue's properties are valid only together with others, which the experiment may have.
+    List<Assignment> own =
+        given.stream().filter(each -> !each.key().matches(".*\\.(deletebatch|deletemethod|scanstart)")).toList();
+    PointSettings alone = precedence.merge(own, List.of());
     WorkloadSettings.deriveMix(alone);
     return alone;
   }

@@ -62,6 +62,15 @@ class QueueTest {
   }
 
   @Test
+  void theCommandLineMayChangeOnePropertyOfAQueue() {
+    Map<String, String> given = Map.of("engines", "leveled", "workload.ycsb.scanstart", "head",
+        "workload.ycsb.deletebatch", "2000");
+
+    assertThat(PlannedRun.of("queue", CHECKOUT.resolve("workloads/experiments"), given).plan().cells())
+        .allMatch(cell -> ExperimentPlan.workload(cell.configuration()).queue().deleteBatch() == 2000);
+  }
+
+  @Test
   void batchesThatMatchTheInsertsKeepTheSize() {
     ExperimentPlan plan = PlannedRun.of("queue", CHECKOUT.resolve("workloads/experiments"),
         Map.of("engines", "leveled", "workload.overwrites", "2")).plan();
