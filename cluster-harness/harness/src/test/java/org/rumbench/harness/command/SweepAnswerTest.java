@@ -83,8 +83,8 @@ class SweepAnswerTest {
         + " --value-bytes 300 --reads 70% --data 3MB --memory 1MiB --set gauge.seconds=4 --seconds 8"
         + " --sweep engine.*.blockBytes=4k,64k");
 
-    assertThat(answer.sentence()).containsPattern("^With block bytes 4k and 64k, modelled saturation throughput falls with "
-        + "default \\([^)]+\\) and with rate-limited \\(");
+    assertThat(answer.sentence()).containsPattern("^With block bytes 4k and 64k, modelled saturation throughput "
+        + "falls with default \\([^)]+\\) and with rate-limited \\(");
   }
 
   @Test
@@ -92,8 +92,8 @@ class SweepAnswerTest {
     RunAnswer answer = answer(0,
         LADDER + " --value-bytes 4000 --reads 80% --data 10MB --sweep device.readIops=3000,6000,12000");
 
-    assertThat(answer.sentence())
-        .containsPattern("^With read iops 3,000, 6,000 and 12,000, modelled saturation throughput rises " + THREE_VALUES);
+    assertThat(answer.sentence()).containsPattern(
+        "^With read iops 3,000, 6,000 and 12,000, modelled saturation throughput rises " + THREE_VALUES);
   }
 
   @Test
