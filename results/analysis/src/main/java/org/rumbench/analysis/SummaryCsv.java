@@ -15,6 +15,9 @@ import org.rumbench.result.RunRecord;
 /// metric of the [MetricCatalogue] by its key, then the bounds of the [Intervals]. A metric that was not
 /// measured is an empty field. Response times of overloaded cells are included; their mark is in the same row.
 public final class SummaryCsv {
+  /// Metrics that are newer than the bounds follow them, because programs may read the file by position.
+  private static final List<Metric> AFTER_BOUNDS = List.of(Metric.SCAN_P50);
+
   private SummaryCsv() {}
 
   /// The text of the file: comma-separated, a header first, lines ended by `\n`.
@@ -23,9 +26,10 @@ public final class SummaryCsv {
     run.cells().forEach(cell -> keys.addAll(cell.sweep().keySet()));
     List<String> header = new ArrayList<>(List.of("cell", "design", "repeat", "marks"));
     header.addAll(keys);
-    List<Metric> metrics = MetricCatalogue.of(run);
+    List<Metric> metrics = MetricCatalogue.of(run).stream().filter(each -> !AFTER_BOUNDS.contains(each)).toList();
     metrics.forEach(metric -> header.add(metric.key()));
     Intervals.METRICS.forEach(metric -> header.addAll(List.of(metric.key() + "-low", metric.key() + "-high")));
+    AFTER_BOUNDS.forEach(metric -> header.add(metric.key()));
     StringBuilder csv = new StringBuilder(CsvText.line(header.stream()));
     for (Cell cell : run.cells()) {
       List<Object> row = new ArrayList<>(List.of(cell.id(), cell.design(), Integer.toString(cell.repeat()),
@@ -39,6 +43,7 @@ public final class SummaryCsv {
         row.add(interval.map(BlockInterval::low).orElse(Double.NaN));
         row.add(interval.map(BlockInterval::high).orElse(Double.NaN));
       }
+      AFTER_BOUNDS.forEach(metric -> row.add(metric.of(cell).orElse(Double.NaN)));
       csv.append(CsvText.line(row.stream()));
     }
     return csv.toString();

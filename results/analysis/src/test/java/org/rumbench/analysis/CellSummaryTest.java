@@ -41,7 +41,7 @@ final class CellSummaryTest {
     assertThat(Metric.core()).allMatch(metric -> summaries.get(4).estimate(metric).isEmpty());
     // The fixture's store is opened once, its updates read nothing before, and its writes are not synced.
     assertThat(Metric.core()).filteredOn(metric -> first.estimate(metric).isEmpty()).containsExactlyInAnyOrder(
-        Metric.OPEN_TIME, Metric.OPEN_BYTES, Metric.PUT_P99,
+        Metric.OPEN_TIME, Metric.OPEN_BYTES, Metric.PUT_P99, Metric.SCAN_P50,
             Metric.READ_P999, Metric.WRITE_P999, Metric.STORAGE_WRITE, Metric.TABLE_WRITE, Metric.TABLE_READ,
         Metric.WRITE_OVER_CLEANING_COST, Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_RESERVED, Metric.FALSE_POSITIVES,
         Metric.REPLICA_READ_P50, Metric.REPLICA_READ_P99, Metric.REPLICA_READ_P999, Metric.REPLICA_WRITE_P50,
