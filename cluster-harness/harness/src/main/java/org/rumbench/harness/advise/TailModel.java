@@ -113,9 +113,8 @@ final class TailModel {
     settings.putAll(TailCommand.cluster(nodes, nodes, readQuorum, writeQuorum));
     settings.putAll(TailCommand.node(dataBytes, budgetMib));
     settings.put(TailCommand.DESIGNS, design.name());
-    // One step shows the utilisation.
+    // One point shows the utilisation.
     settings.put("points", "default");
-    settings.putIfAbsent("ladder.steps", "common");
     return settings;
   }
 

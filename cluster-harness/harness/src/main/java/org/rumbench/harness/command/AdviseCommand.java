@@ -138,8 +138,7 @@ final class AdviseCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     UserException.require(p99 == null,
-        "--p99: advise forecasts no latency; leave it out, and give the target to run tail-latency as in --set "
-            + "ladder.target=10ms");
+        "--p99: advise forecasts no latency; leave it out, and measure the tails with ./rumbench run tail-latency");
     if (!check.isEmpty()) {
       return compare();
     }

@@ -156,9 +156,10 @@ class PublishedResultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"tail-latency, bytes", "tail-latency/1kb, requests"})
+  @CsvSource({"tail-latency, bandwidth", "tail-latency/1kb, IOPS"})
   void eachTableOfTailsNamesTheLimitOfAllItsDesigns(String name, String limit) {
-    assertThat(matches("(?m)^\\S+ +\\d.*  (bytes|requests|CPU|stalls)  ", shown(name))).hasSize(8).containsOnly(limit);
+    assertThat(matches("(?m)^\\S+ +\\d.*  (bandwidth|IOPS|CPU|stalls)  ", shown(name)))
+        .hasSize(8).containsOnly(limit);
   }
 
   @ParameterizedTest
