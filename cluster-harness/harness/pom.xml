@@ -135,6 +135,7 @@
                 <include>**/TrueLabelsTest.class</include>
                 <include>**/ReferenceSections.class</include>
                 <include>**/InProcessCell.class</include>
+                <include>**/BuiltInRun.class</include>
                 <include>**/JvmGuard.class</include>
                 <include>**/LargeMachine.class</include>
                 <include>**/TestCellLauncher.class</include>
