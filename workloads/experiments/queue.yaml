@@ -6,10 +6,7 @@ description: >
   consumer deletes the 100 oldest records, one by one or as one range. About 400 scans for the first live record are
   spread over the run, so the average scan follows half of the deletes. Compaction removes tombstones meanwhile.
 next: >
-  Our designs step over every key that a range delete covers, and do not compact earlier for it; RocksDB seeks past
-  those keys. That cost belongs to our implementation, not to the designs. A scan reads no file while the deleted
-  records fit in the cache, so its size, which differs by design, decides the reads at 10,000 deletes. The values are
-  those of a queue whose tombstones still pile up, so the warning that it is in no steady state is expected.
+  The tombstones still pile up while the queue is measured, so the warning that it is in no steady state is expected.
 answer: {metrics: [scan-file-reads, scan-p50]}
 designs: [leveled, size-tiered, wisckey, rocksdb-leveled]
 optional: [rocksdb-leveled]

@@ -68,7 +68,7 @@ record Remedies(RunRecord run) {
 
   /// A given length turns off `workload.phaseOverwrites`, which would shorten the other phases.
   Remedy seconds(String phase, long seconds) {
-    if (setting(phase + ".operations") > 0) {
+    if (PointSettingTexts.of(run, phase + ".operations").anyMatch(text -> text.matches("[1-9][0-9]*"))) {
       return Remedy.advice("give phase " + phase + " more operations");
     }
     String key = phase + ".seconds";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MissingValue;
+import org.rumbench.analysis.NextStep;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedRun;
@@ -48,6 +49,9 @@ class QueueTest {
           .map(cell -> Metric.SCAN_FILE_READS.of(cell).orElseThrow()).toList();
       assertThat(reads.getLast()).as(method).isGreaterThan(5 * reads.getFirst());
     }
+    RunAnswer answer = RunAnswer.of(run, List.of());
+    assertThat(answer.details()).contains("that cost belongs to our implementation", "fit in the cache");
+    assertThat(NextStep.alternatives(run, answer).toString()).doesNotContain("max.seconds");
     assertThat(run.cells()).hasSize(4).allMatch(Cell::isComplete)
         .allMatch(cell -> Metric.SCAN_P50.of(cell).isPresent());
   }
