@@ -30,8 +30,8 @@ final class DiskLadderView {
   static final String UNLIMITED = "lacksRateLimit";
   static final String ONLY_COMMON_STEP = "onlyCommonStep";
 
-  private static final String LOAD_NOTE = "The saturation throughput is the offered rate of the common step over the "
-      + "disk's utilisation. It holds at that step's space amplification; with more space, a design can take more. ";
+  private static final String LOAD_NOTE = "The saturation throughput is the offered rate of the latency phase over the "
+      + "disk's utilisation. It holds at that phase's space amplification; with more space, a design can take more. ";
 
   private static final List<Metric> COLUMNS = List.of(
       Metric.stored(LadderStudy.MAX_RATE), Metric.READ_P99, Metric.READ_P999, Metric.WRITE_P99,
@@ -73,7 +73,7 @@ final class DiskLadderView {
   /// Runs of earlier releases did not measure that load.
   private static StudyView ofLoads(List<CellSummary> summaries, List<CellSummary> measured) {
     List<StudyView.Block> blocks = new ArrayList<>(curves(measured));
-    blocks.add(new StudyView.MetricTable("Saturation throughput, and the common step", summaries, LOAD_COLUMNS));
+    blocks.add(new StudyView.MetricTable("Saturation throughput and tail latency", summaries, LOAD_COLUMNS));
     blocks.add(new StudyView.Labels("limited by", DiskLadderView::limitedBy));
     blocks.add(LadderView.steps(measured));
     blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of(

@@ -92,13 +92,17 @@ class NodeCountTest {
   /// The expected values are those of a simulated node of this size.
   @Test
   void aCacheThatHoldsTheDataMissesOnlyNewPages() {
-    String answer = output(0, "advise --plan --value-bytes 1000 --reads 90% --data 30MB --memory 192MiB --device gp3 "
+    String question = "advise --plan --value-bytes 1000 --reads 90% --device gp3 "
         + "--set engines=size-tiered,bitcask --set engine.size-tiered.memtableBytes=512k "
         + "--set engine.size-tiered.logReserveBytes=512k --set engine.size-tiered.minTableBytes=128k "
-        + "--set engine.bitcask.segmentBytes=1m");
+        + "--set engine.bitcask.segmentBytes=1m";
+    String answer = output(0, question + " --data 30MB --memory 192MiB");
+    String smaller = output(0, question + " --data 5MB --memory 32MiB");
 
     assertThat(load(answer, "size-tiered")).isCloseTo(57_700, withinPercentage(25));
     assertThat(load(answer, "bitcask")).isCloseTo(59_800, withinPercentage(25));
+    assertThat(List.of(answer, smaller))
+        .allMatch(each -> each.contains("The loads of size-tiered and bitcask are equal within the error"));
   }
 
   @Test
@@ -227,6 +231,12 @@ class NodeCountTest {
   void aTraceOfDiskSpaceDoesNotDecide() {
     assertThat(output(0, "advise --value-bytes 100 --reads 95% --total-data 20GB --total-rate 15000 --memory 32GiB "
         + "--device gp3")).startsWith("Advice: leveled on 3 nodes.");
+  }
+
+  @Test
+  @Tag("deep")
+  void moreSkewNeedsFewerNodes() {
+    assertThat(nodes(output(0, README + LEVELED + " --disk 500GB --zipf 0.99"), "leveled")).isBetween(5, 7);
   }
 
   @Test
