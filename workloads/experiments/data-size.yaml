@@ -2,8 +2,8 @@ name: data-size
 group: Compare designs
 question: Does the order of the designs hold as the data grow?
 description: >
-  A bare engine with 10 MB to 1 GB of 1 KB records, overwritten three times beside as many reads. Memtables, SSTables
-  and segments keep their default sizes, so trees get deeper. Memory is a fifth of the data, and at least 16 MiB.
+  A single engine with 10 MB to 1 GB of 1 KB records, overwritten three times beside as many reads. Memtables, SSTables
+  and segments keep their default sizes, so LSM trees get deeper. Memory is a fifth of the data, and at least 16 MiB.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: engine

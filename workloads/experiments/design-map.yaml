@@ -5,7 +5,8 @@ description: >
   The experiment frontier over the size and the compressibility of values. The data are eight times the memory. The LSM
   trees spend half of it on memtables, and compress with LZ4. Two overwrites of the data age the store; the next four count.
 next: >
-  --set frontier.boundOn=mean bounds mean space instead. At this size the trees are shallow; see ./rumbench run data-size.
+  --set frontier.boundOn=mean bounds the mean space amplification instead. At this size the LSM trees are shallow; see
+  ./rumbench run data-size.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: simulated

@@ -1,7 +1,7 @@
 name: disk-measured
 group: Disks and flash
 listed: false
-question: What do gets cost on this disk, on a bare engine with data larger than memory?
+question: What do gets cost on this disk, on a single engine with data larger than memory?
 description: >
   The point engine-1000 of larger-than-memory at fixed loads: first one get at a time, then only gets at a fixed rate,
   then half gets and half updates at that rate. It is the reference for disk-modelled.

@@ -4,7 +4,7 @@ listed: false
 question: What does the device model predict for the gets of disk-measured?
 description: >
   The same engines, data and loads on a modelled device; run it with the settings from calibrate. One node with one
-  storage thread, without link delays or task costs, stands for the bare engine.
+  storage thread, without link delays or task costs, stands for the single engine.
 answer: {metrics: [read.read-p50, read.read-p99]}
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:

@@ -8,13 +8,12 @@ description: >
   helps to compact. Synced puts share one fsync of the WAL on both sides, without RocksDB's write groups; only our WAL
   is preallocated in full. RocksDB runs through its Java binding, with tickers on and a software CRC32C. Tuned, it has a
   hash index in its blocks for gets, and recycled logs and a memtable for one writer for puts. The driver's own time,
-  which the report states for gets and puts, understates ratios.
-  Buffered writes alternate in short repeats, because in turns the kernel would write one design's pages back in
-  the other's turn. Drained throughput includes the backlog. Point put has so few records that compaction keeps up.
-  At blob, BlobDB has its default GC; WiscKey has a smaller
-  memtable, as it holds only keys, and triggers that are tuned to take no more space. Point tail offers both sides
-  20,000 op/s: an even mix of gets and puts, then puts alone. Service time is that of the call; response time adds the
-  wait for its start, which on few cores is mostly a wait for a CPU.
+  which the report states for gets and puts, understates ratios. Buffered writes alternate in short repeats, because in
+  turns the kernel would write one design's pages back in the other's turn. Throughput includes the wait for pending
+  compaction. Point put has so few records that compaction keeps up. At blob, BlobDB has its default GC; WiscKey has a
+  smaller memtable, as it holds only keys, and triggers that are tuned to take no more space. Point tail offers both
+  sides 20,000 op/s: an even mix of gets and puts, then puts alone. Service time is that of the call; response time adds
+  the wait for its start, which on few cores is mostly a wait for a CPU.
 next: >
   Points absent, scan, open, ordered and mixed run only if you name them, then with all repeats: --set points=scan,open.
   LMDB joins the cached gets with --set engine.lmdb.library=engines/example-native/target/liblmdb_engine.so.

@@ -1,11 +1,11 @@
 name: frontier
 group: Compare designs
-question: Which design writes the least at equal space?
+question: Which design writes the least at equal space amplification?
 description: >
-  Each design runs at every step of its ladder, from tight to loose, on one simulated node with the same memory. Writes
+  Each design runs with each of its presets, from less disk to more, on one simulated node with the same memory. Writes
   arrive at a fixed rate, so no design falls behind. Three overwrites of the data age the store; the next five count.
 next: >
-  At this size the trees are shallow. ./rumbench run data-size shows what a larger size changes.
+  At this size the LSM trees are shallow. ./rumbench run data-size shows what a larger size changes.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: simulated

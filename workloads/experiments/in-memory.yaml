@@ -4,7 +4,7 @@ listed: false
 question: What does each storage-engine design cost when its data fit in memory?
 description: >
   Each design has its default memory, and the page cache serves the remaining reads. Latency is then mostly CPU time and
-  scheduling; compare it with the floor.
+  scheduling; compare it with the no-op engine.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: embedded

@@ -2,8 +2,8 @@ name: latency-over-load
 group: Compare designs
 question: How does each design's latency grow with load, and up to which rate does it meet a latency target?
 description: >
-  All designs and the floor climb the same ladder of offered rates, each until it is saturated.
-  Set your own target with ladder.target and ladder.percentile.
+  All designs and a no-op engine are offered the same rising rates, each until it is saturated. Set your own target with
+  ladder.target and ladder.percentile.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: embedded

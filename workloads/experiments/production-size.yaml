@@ -2,8 +2,8 @@ name: production-size
 group: Compare designs
 question: What do the designs cost at the sizes of a real node?
 description: >
-  A bare engine with memtables, SSTables and segments of 64 MiB. Its 1 KB records are overwritten three times, beside as
-  many reads. Memory is a fifth of the data. Writes wait for compaction, and files are deleted at once.
+  A single engine with memtables, SSTables and segments of 64 MiB. Its 1 KB records are overwritten three times, beside
+  as many reads. Memory is a fifth of the data. Writes wait for compaction, and files are deleted at once.
 next: >
   --data 100GB sets the size. A run that was interrupted goes on with --resume.
 answer: {metrics: [engine-write, engine-space-mean]}

@@ -2,7 +2,7 @@ name: queue
 group: Compare designs
 question: What does a scan from the head of a queue cost as deletes add up, with point deletes and with range deletes?
 description: >
-  A bare engine with 4 MiB of memory holds a queue of 30,000 records of 200 B, in key order. For every 100 inserts, a
+  A single engine with 4 MiB of memory holds a queue of 30,000 records of 200 B, in key order. For every 100 inserts, a
   consumer deletes the 100 oldest records, one by one or as one range. About 400 scans for the first live record are
   spread over the run, so the average scan follows half of the deletes. Compaction removes tombstones meanwhile.
 next: >

@@ -3,7 +3,7 @@ group: Start here
 listed: false
 question: How long do reads wait under each design, on three replicas with busy cloud disks?
 description: >
-  The second part of the quickstart, which is simulated. It is the common step of tail-latency at a fixed rate, on a
+  The second part of the quickstart, which is simulated. It is the latency phase of tail-latency at 1,300 op/s, on a
   store that two overwrites have aged. The rate takes about two thirds of the disk's bandwidth under leveled.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:

@@ -2,11 +2,11 @@ name: skew
 group: Compare designs
 question: How does key skew change what each design writes, reads and stores?
 description: >
-  The tour's data, memory and mix on one simulated node, from uniform keys (exponent 0) to Zipf 1.2. Writes never
-  fill the read cache, which favours the trees in file reads.
+  The tour's data, memory and mix on one simulated node, from uniform keys (exponent 0) to Zipf 1.2. Writes never fill
+  the read cache, which favours the LSM trees in file reads.
 next: >
-  The trees lead in file reads because writes fill their memtables, but never the read cache. A cache that keeps writes,
-  as the page cache does, closes that gap.
+  The LSM trees lead in file reads because writes fill their memtables, but never the read cache. A cache that keeps
+  writes, as the page cache does, closes that gap.
 designs: [leveled, size-tiered, bitcask, wisckey]
 answer: {metrics: [engine-write, file-reads, engine-space-mean], compare: sweep}
 settings:

@@ -2,10 +2,10 @@ name: tail-latency
 group: Start here
 question: How many requests per second saturate the disk, and how slow are reads before that?
 description: >
-  Three nodes hold eight times their memory, each on its own disk. They are simulated. The common step is at two thirds
-  of the first design's capacity, and a last step is at 90 % of each design's own. With an external design, all stop
-  after the common step, and run on emulated disks that are ten times slower. Each design runs by default, and with the
-  reads of its background work limited to 40 % of what the disk can move.
+  Three nodes hold eight times their memory, each on its own modelled disk. All designs are offered the same rate, by
+  default two thirds of the first design's saturation throughput. Simulated designs are also offered 90 % of their own.
+  With an external design, all run on the real clock, on emulated disks. Each design runs by default, and with the reads
+  of its background work limited to 40 % of the disk's bandwidth.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: simulated
@@ -21,7 +21,7 @@ settings:
   ladder: {target: 20ms, percentile: p99, fitDevice: true}
   rate.acrossPoints: true
   slowRequests: run
-# The phase run is the common step. The numbered steps run only with ladder.steps=all.
+# The phase run has one rate for all designs. The numbered steps run only with ladder.steps=all.
 phases:
   - {name: probe, arrival: closed}
   - {name: gauge, rateShare: 0.4}
@@ -37,6 +37,15 @@ phases:
 points:
   default: {settings: {ladder.backgroundShare: 0}}
   limited: {settings: {ladder.backgroundShare: 0.4}}
+  # These vary one assumption about the volume each, without a rate limit.
+  reads-first: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.order: reads-first}}
+  short-queue: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.totalWriteBackDepth: 2}}
+  long-queue: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.totalWriteBackDepth: 0}}
+  short-burst: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.burstMillis: 31}}
 labels:
   limited: rate-limited
+  reads-first: reads served first
+  short-queue: 2 writes in flight
+  long-queue: unbounded write-back
+  short-burst: a burst of 31 ms
 figures: [ladder.disk-load, read-p99, read-p999, write-p99]
