@@ -1,6 +1,8 @@
 name: equal-space-10kb
-question: With 10 KB values, do the logs write less than leveled at about its space?
-description: The setup of the published run equal-space, with leveled by default and the logs two steps tighter.
+question: With 10 KB values, do Bitcask and WiscKey write less than leveled at about its space amplification?
+description: >
+  The set-up of the published run equal-space. The leveled tree has its defaults, and Bitcask and WiscKey have a preset
+  for less disk.
 designs: [leveled, bitcask, wisckey]
 settings:
   target: simulated

@@ -16,4 +16,5 @@ points:
   # One client needs longer for a cycle of flushes and compactions.
   one-client: {settings: {max.inFlight: 1, max.seconds: 360}}
   64-clients: {settings: {max.inFlight: 64}}
+labels: {one-client: one client, 64-clients: 64 clients}
 figures: [max-throughput]

@@ -62,6 +62,7 @@
         <include>workloads/**/*.md</include>
         <include>workloads/experiments/*</include>
         <include>results/*.md</include>
+        <include>results/published/README.md</include>
         <include>results/schema/*</include>
         <include>reports/*.md</include>
         <include>engines/*/src/main/java/**</include>

@@ -3,10 +3,12 @@ package org.rumbench.report;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -100,12 +102,12 @@ final class AmplificationSection {
         List.of("design", "purpose", "class", isSteady ? "written in the whole phase" : "written",
             isSteady ? "× of accepted, steady state" : "× of accepted"));
     Set<WriteCause> used = EnumSet.noneOf(WriteCause.class);
-    for (CellSummary summary : view.summaries()) {
-      Amplification amplification = first(summary).amplification(layer, point).orElse(null);
-      WriteAmplification write = amplification == null ? null : amplification.write();
-      if (write == null || write.perClientByte() == null || first(summary).lacksWriteAmplification()) {
-        continue;
-      }
+    SequencedMap<CellSummary, WriteAmplification> writes = new LinkedHashMap<>();
+    view.summaries().forEach(summary -> first(summary).amplification(layer, point).map(Amplification::write)
+        .filter(write -> write.perClientByte() != null && !first(summary).lacksWriteAmplification())
+        .ifPresent(write -> writes.put(summary, write)));
+    boolean isOfOnePoint = writes.keySet().stream().map(CellSummary::sweep).distinct().count() == 1;
+    writes.forEach((summary, write) -> {
       Map<WriteCause, Double> ratios = new EnumMap<>(WriteCause.class);
       for (PurposeRatio purpose : ordered(write.purposes())) {
         double ratio = orZero(write.shareOf(purpose::equals));
@@ -115,9 +117,10 @@ final class AmplificationSection {
             Text.bytes(purpose.issuedBytes()), Text.number(ratio)));
       }
       used.addAll(ratios.keySet());
-      bars.add(new BarChart.Bar(summary.name(), Svg.design(view.style(summary.design())), ratios.entrySet().stream()
+      String label = isOfOnePoint && AgedStore.isAgeing(summary.shown()) ? summary.design() : summary.name();
+      bars.add(new BarChart.Bar(label, Svg.design(view.style(summary.design())), ratios.entrySet().stream()
           .map(each -> new BarChart.Part(each.getKey().title(), each.getKey().style(), each.getValue())).toList()));
-    }
+    });
     if (bars.isEmpty()) {
       return;
     }

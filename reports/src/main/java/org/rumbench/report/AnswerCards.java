@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
@@ -121,8 +122,8 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     List<MarkKind> doubts =
         floor.warnings(phaseOf(metric)).stream().map(Mark::kind).filter(Warnings::isDoubt).toList();
     Estimate estimate = new Estimate(value.getAsDouble(), null, null, 1);
-    table.row(View.FLOOR, List.of(metric.spec().heading(), withEnds(estimate), Warnings.words(doubts)));
-    return Optional.of(bar(View.FLOOR, View.FLOOR, Optional.of(estimate), doubts, false));
+    table.row(AnswerTable.FLOOR_NAME, List.of(metric.spec().heading(), withEnds(estimate), Warnings.words(doubts)));
+    return Optional.of(bar(AnswerTable.FLOOR_NAME, View.FLOOR, Optional.of(estimate), doubts, false));
   }
 
   /// Two points side by side, with their ratio: what the step from one to the other costs each design.

@@ -75,7 +75,7 @@ final class AnswerSection {
     BarTable table = new BarTable(view, answer.table());
     boolean hasCurves = answer.chart() != null || cards.cards().values().stream().anyMatch(CurveCard.class::isInstance);
     boolean isTableFirst = !table.isEmpty()
-        && (chart.isEmpty() || (!hasCurves && answer.table().rows().size() <= MAX_OPEN_ROWS));
+        && (chart.isEmpty() || (!hasCurves && !isOfRates(answer) && answer.table().rows().size() <= MAX_OPEN_ROWS));
     if (answer.chart() != null && !chart.isEmpty()) {
       view.figures().markLastAsAnswer();
     }
@@ -95,6 +95,9 @@ final class AnswerSection {
         view.figures().markLastAsAnswer();
       }
     }));
+    if (cards.cards().size() > 1 && isOfRates(answer)) {
+      view.figures().keep("throughput and tails", COLUMN_WIDTH, cards.legend(), picture(view, cards));
+    }
     if (cards.cards().size() > 1 && isScoreboard(cards)) {
       List<String> notes = List.of(Warning.line(answer.warnings()));
       view.figures().keep("scoreboard", COLUMN_WIDTH, List.of(),
@@ -126,10 +129,13 @@ final class AnswerSection {
         .formatted(Text.escape(step.lead("")), Text.escape(step.command()), place);
   }
 
-  /// The curves of a ladder do not show its highest rates, so their table stays open.
   private static String belowChart(RunAnswer answer, BarTable table) {
-    boolean isOfRates = !table.isEmpty() && RATES.contains(answer.table().columns().getFirst().metric().key());
-    return isOfRates ? table.html() : Page.folded("Ranking, with intervals", table.html());
+    return isOfRates(answer) ? table.html() : Page.folded("Ranking, with intervals", table.html());
+  }
+
+  /// Whether the answer is the highest rates of a rate sweep. Their table stays open, below the chart.
+  private static boolean isOfRates(RunAnswer answer) {
+    return answer.table().columns().stream().limit(1).anyMatch(column -> RATES.contains(column.metric().key()));
   }
 
   private static boolean isOneDefault(View view) {

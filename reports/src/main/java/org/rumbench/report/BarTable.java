@@ -18,7 +18,8 @@ import org.rumbench.report.draw.Text;
 
 /// The table of the first screen with a bar below each value: as HTML for the page, and as a drawing for export.
 record BarTable(View view, AnswerTable table) {
-  private static final double HEAD = 40;
+  private static final double HEAD_LINE = 16;
+  private static final double HEAD_PADDING = 8;
   private static final double ROW = 62;
   private static final double BAR = 7;
   private static final double GAP = 18;
@@ -106,21 +107,34 @@ record BarTable(View view, AnswerTable table) {
     double names = Math.min(width / 3,
         rows.stream().mapToDouble(row -> 1.1 * Text.width(row.fullName())).max().orElse(0));
     double step = (width - names) / table.columns().size();
-    Svg svg = new Svg(width, HEAD + ROW * rows.size(), "Headline metrics of each design");
+    List<List<String>> titles = table.columns().stream().map(each -> Text.lines(each.name(), step)).toList();
+    List<List<String>> units = table.columns().stream().map(each -> Text.lines(each.unit(), step)).toList();
+    double unitTop = heightOf(titles);
+    double head = unitTop + heightOf(units) + HEAD_PADDING;
+    Svg svg = new Svg(width, head + ROW * rows.size(), "Headline metrics of each design");
     for (int i = 0; i < rows.size(); i++) {
-      svg.line("grid", 0, HEAD + ROW * i, width, HEAD + ROW * i)
-          .label("name", 0, HEAD + ROW * i + 22, "start", Text.fitted(rows.get(i).fullName(), names));
+      svg.line("grid", 0, head + ROW * i, width, head + ROW * i);
+      write(svg, "name", 0, head + ROW * i + 6, Text.lines(rows.get(i).fullName(), names), names);
     }
     for (int column = 0; column < table.columns().size(); column++) {
       double x = names + GAP + step * column;
-      Column heading = table.columns().get(column);
-      svg.label("entry", x, 16, "start", Text.fitted(heading.name(), step))
-          .label("unit", x, 32, "start", Text.fitted(heading.unit(), step));
+      write(svg, "entry", x, 0, titles.get(column), step);
+      write(svg, "unit", x, unitTop, units.get(column), step);
       for (int i = 0; i < rows.size(); i++) {
-        draw(svg, rows.get(i), column, x, HEAD + ROW * i, step - GAP);
+        draw(svg, rows.get(i), column, x, head + ROW * i, step - GAP);
       }
     }
     return svg;
+  }
+
+  private static double heightOf(List<List<String>> headings) {
+    return HEAD_LINE * headings.stream().mapToInt(List::size).max().orElse(0);
+  }
+
+  private static void write(Svg svg, String style, double x, double top, List<String> lines, double room) {
+    for (int line = 0; line < lines.size(); line++) {
+      svg.label(style, x, top + HEAD_LINE * (line + 1), "start", Text.fitted(lines.get(line), room));
+    }
   }
 
   private void draw(Svg svg, Row row, int column, double x, double y, double width) {

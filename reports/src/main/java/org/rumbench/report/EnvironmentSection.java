@@ -33,10 +33,10 @@ final class EnvironmentSection {
     Table rates = new Table("Throughput without an engine", List.of("measurement", "value"));
     SortedMap<String, String> point = floor.sweep();
     String at = point == null ? "" : ", at " + View.name(point);
-    rate(rates, "same target on the engine that stores nothing" + at, floor.noopOperationsPerSecond(), " op/s");
+    rate(rates, "same target with the no-op engine" + at, floor.noopOperationsPerSecond(), " op/s");
     rate(rates, "bare network exchange of the same messages", floor.bareExchangeOperationsPerSecond(), " op/s");
     rate(rates, "ratio of the two", floor.noopShareOfBareExchangeRatio(), "");
-    Table latencies = new Table("Floor latencies, ms",
+    Table latencies = new Table("Latencies of the no-op engine, ms",
         List.of("probe", "kind", "count", "mean", "p50", "p99", "p99.9", "max"));
     for (LatencySummary each : floor.latencies()) {
       latencies.row(each.operation(), List.of(each.kind().name().toLowerCase(Locale.ROOT), Text.count(each.count()),
@@ -48,13 +48,13 @@ final class EnvironmentSection {
     for (Table table : List.of(rates, netCpuTime(view), compilerTime(view), latencies)) {
       html.append(table.isEmpty() ? "" : table.html());
     }
-    return html.isEmpty() ? Page.paragraph("note", "The floor was not measured in this run.") : html.toString();
+    return html.isEmpty() ? Page.paragraph("note", "The no-op engine was not measured in this run.") : html.toString();
   }
 
   private static Table netCpuTime(View view) {
     Table table = new Table("CPU time per operation of the driver and all nodes, µs; medians of the repeats. "
         + "A net time below a fifth of the whole is noise",
-        List.of("design", "phase", "in all", "net of the floor"));
+        List.of("design", "phase", "in all", "net of the no-op engine"));
     for (CellSummary summary : view.summaries()) {
       for (Phase phase : summary.shown().phases()) {
         List<Cell> cells = summary.cells().stream().filter(Cell::isComplete).toList();

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
@@ -79,7 +80,8 @@ final class LatencySection {
     Floor floor = view.run().floor();
     String warnings = Warnings.words(floor.warnings(phase).stream().map(Mark::kind).toList());
     OfferedRate.floor(floor, view.at(point), phase).ifPresent(open -> add(series, table,
-        View.FLOOR + (warnings.isEmpty() ? "" : ", " + warnings) + at(open.answeredOperationsPerSecond()),
+        AnswerTable.FLOOR_NAME + (warnings.isEmpty() ? "" : ", " + warnings)
+              + at(open.answeredOperationsPerSecond()),
         View.FLOOR, new LatencyCurve(view.histograms(), List.of(open), operation, kind)));
     series.forEach(each -> legend.add(new Figures.Key(each.style(), each.name())));
     if (series.isEmpty()) {

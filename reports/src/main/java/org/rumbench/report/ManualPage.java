@@ -18,6 +18,7 @@ import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
+import org.commonmark.node.StrongEmphasis;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.commonmark.renderer.text.TextContentRenderer;
@@ -99,11 +100,21 @@ public final class ManualPage extends AbstractVisitor {
     String chart = targets.charts.get(image.getDestination().replaceFirst(".*/", ""));
     boolean isAlone = image.getParent() instanceof Paragraph && image.getPrevious() == null && image.getNext() == null;
     if (chart != null && isAlone) {
-      // The paragraph, with the image's text, becomes the caption.
-      image.getParent().insertBefore(block("<figure>"));
-      image.getParent().insertAfter(block(chart + "</figure>"));
+      Node caption = captionOf(image.getParent());
+      caption.insertBefore(block("<figure>"));
+      caption.insertAfter(block(chart + "</figure>"));
+      if (!caption.equals(image.getParent())) {
+        image.getParent().unlink();
+      }
     }
     unwrap(image);
+  }
+
+  /// The paragraph before a chart's if it begins with a bold title; else the chart's own, which has the image's text.
+  private static Node captionOf(Node chart) {
+    return chart.getPrevious() instanceof Paragraph before && before.getFirstChild() instanceof StrongEmphasis
+        ? before
+        : chart;
   }
 
   @Override

@@ -184,7 +184,7 @@ public final class ReportPage {
     }
     body.append(FlameSection.html(run));
     body.append(Page.section("outcomes", "Errors", false, PhaseTables.html(view)));
-    body.append(Page.section("floor", "Floor", false, !showsTimings ? "" : Page.paragraph("note",
+    body.append(Page.section("floor", "No-op engine", false, !showsTimings ? "" : Page.paragraph("note",
         "The harness's own overhead: driver, network and machine without an engine.")
         + EnvironmentSection.floor(view)));
     // The set-up also describes the points that were not chosen.
@@ -280,8 +280,9 @@ public final class ReportPage {
     }
     html.append(plan(run.experiment().plan()));
     return html.append("<details class=\"list\"><summary>How to read this page</summary>\n<dl>")
-        .append(term("Throughput", "Successful operations per second. Phase max is a closed loop; phase run offers a "
-            + "fixed rate."))
+        .append(term("Throughput", "Successful operations per second, in the throughput phase (max), which is a "
+            + "closed loop. The latency phase (run) offers a fixed rate."))
+        .append(term("Saturation throughput", "The request rate that would keep the disk fully busy."))
         .append(term("Latency", "Response time from the intended start of an operation, so queueing counts and there "
             + "is no coordinated omission. A percentile with fewer than ten samples beyond it is omitted."))
         .append(term("Update latency", "Of updates, or else of other writes. By default an update reads the record "
@@ -300,6 +301,11 @@ public final class ReportPage {
             + "such as WiscKey's key tree."))
         .append(term("Burst and settled", "At the end of the last phase, and after all background work has finished. "
             + "The compaction backlog is what was written in between."))
+        .append(term("Point, cell and repeat", "A point is one combination of settings. A cell is one measurement of "
+            + "one design at one point. A repeat measures all designs once."))
+        .append(term("Ageing", "Overwrites that bring a loaded store to a steady state before bytes are counted."))
+        .append(term("Turns", "Alternating slices of 250 ms in which the designs run, so that machine noise affects "
+            + "all alike."))
         .append(term("*, – and n/a", "A warning affects the value; it was not measured; the design does not support "
             + "the workload."))
         .append("</dl></details>\n").toString();

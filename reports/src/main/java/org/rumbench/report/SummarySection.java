@@ -39,8 +39,8 @@ final class SummarySection {
 
   static String html(View view) {
     Table speed = new Table("Throughput and latency. Median of the repeats, with its confidence interval or range; * flags the values "
-        + "that a warning affects. Drained: with the wait for the closed loop's compaction backlog. Drain: the time to "
-        + "clear the backlog after the last phase.", List.of("design", "errors", "max", "drained", "run",
+        + "that a warning affects. With backlog: throughput including pending compaction. Drain: the time to "
+        + "clear the backlog after the last phase.", List.of("design", "errors", "max", "with backlog", "run",
         "p50", "p99", "p99.9", "max", "p50", "p99", "p99.9", "max", "put p99", "drain, s"))
         .groups(List.of("", "", "throughput, op/s", "read latency, ms", "update latency, ms", ""),
             List.of(1, 1, 3, 4, 5, 1));

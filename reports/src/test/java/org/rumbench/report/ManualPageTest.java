@@ -59,6 +59,12 @@ final class ManualPageTest {
   }
 
   @Test
+  void aParagraphWithABoldTitleIsTheCaptionOfTheNextChart() {
+    assertThat(body("**Writes.** At 1 GB.\n\n![Bars](charts/tour.writes.svg)")).doesNotContain("Bars")
+        .contains("<figure>\n<p><strong>Writes.</strong> At 1 GB.</p>\n<svg></svg></figure>");
+  }
+
+  @Test
   void noRawHtmlOrUnsafeAddressPasses() {
     Seeds.of(1_000).forEach(seed -> {
       String markdown = new SplittableRandom(seed).ints(12, 0, FRAGMENTS.size()).mapToObj(FRAGMENTS::get)

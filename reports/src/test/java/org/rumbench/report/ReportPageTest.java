@@ -136,7 +136,7 @@ final class ReportPageTest {
     assertThat(screen).contains(">blind</text>").contains(">merging</text>").doesNotContainPattern("\\d ×</text>")
         .contains(String.format(Locale.ROOT, ">%.2f×, no significant", after / before))
         .contains("From blind to merging, ");
-    assertThat(page).contains("the engine that stores nothing, at version.mode = blind");
+    assertThat(page).contains("the no-op engine, at version.mode = blind");
   }
 
   /// With enough repeats the page names who leads.
@@ -335,7 +335,7 @@ final class ReportPageTest {
   @Test
   void claimsNoMoreThanTheRepeatsCarry() {
     assertThat(sweep).contains("range of 5 repeats").doesNotContain("% interval of 5");
-    assertThat(quickstart).contains(": not compared")
+    assertThat(quickstart).contains(" are not compared")
         .contains("not compared: it takes 5 repeats", "<small>1 repeat</small>")
         .contains("<td class=\"grey\">–<small>overloaded</small>");
   }

@@ -17,7 +17,8 @@ class WarningLineTest {
 
     assertThat(WarningLine.html(List.of())).isEmpty();
     assertThat(WarningLine.html(warnings)).containsOnlyOnce("<summary>")
-        .containsSubsequence("Noisy machine: pauses. Run too short for &lt;latency&gt;.</summary>", "It paused.",
+        .containsSubsequence("Noisy machine: pauses. The run is too short to judge &lt;latency&gt;.</summary>",
+            "It paused.",
             "Few &lt;samples&gt;.", "Few compactions.", "(add --seconds 40)");
   }
 }

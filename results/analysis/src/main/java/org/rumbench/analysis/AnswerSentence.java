@@ -163,7 +163,9 @@ final class AnswerSentence {
     Collection<List<PairVerdict>> points = grouped(verdicts, each -> each.subject().pointName()).values();
     List<CellSummary> leaders = measured(metric).stream().filter(each -> winsAll(metric, each)).toList();
     if (leaders.size() < points.size() && points.size() <= MAX_LISTED) {
-      return points.stream().map(this::atPoint).collect(Collectors.joining("; ", noun(metric) + " ", "."));
+      return points.stream()
+          .sorted(Comparator.comparing(some -> wins(metric, some).isEmpty()))
+          .map(this::atPoint).collect(Collectors.joining("; ", noun(metric) + " ", "."));
     }
     List<List<PairVerdict>> decided = points.stream().filter(some -> !wins(metric, some).isEmpty()).toList();
     String places = grouped(leaders, each -> Headlines.design(metric, each.design())).entrySet().stream()
@@ -177,8 +179,8 @@ final class AnswerSentence {
   private String atPoint(List<PairVerdict> verdicts) {
     Metric metric = verdicts.getFirst().metric();
     List<CellSummary> designs = verdicts.stream().map(PairVerdict::subject).toList();
-    return "with " + designs.getFirst().pointName() + ownRate(metric, designs)
-        + (wins(metric, verdicts).isEmpty() ? ": " + Placing.wordsOf(verdicts) : inOrder(verdicts));
+    return PointLabels.phrase(designs.getFirst().pointName()) + ownRate(metric, designs)
+        + (wins(metric, verdicts).isEmpty() ? " it " + undecidedVerb(verdicts, 1) : inOrder(verdicts));
   }
 
   /// "Against 6.00 for leveled, write amplification is lower for universal (4.20)."
@@ -197,9 +199,8 @@ final class AnswerSentence {
         .max(Comparator.comparing(PairVerdict::isDecided).thenComparing(each -> each.warnings().isEmpty()))
         .orElseThrow();
     String design = subject(example);
-    // Some points may only read, and so have nothing to drain.
     String subject = metric.equals(Metric.DRAINED_THROUGHPUT)
-        ? "%s of %s, including any drain,".formatted(noun(metric).replace("drained ", ""), design)
+        ? noun(metric).replace(" including", " of " + design + ", including") + ","
         : noun(metric) + " of " + design;
     return "against %s, the %s %s; with %s it is %s.".formatted(
         Headlines.design(metric, example.reference().design()), subject,
@@ -211,11 +212,19 @@ final class AnswerSentence {
     return Headlines.design(verdict.metric(), verdict.subject().design());
   }
 
-  /// "Read latency p99 and throughput: no significant difference; memory per key: not compared."
+  /// "Read latency p99 and throughput show no significant difference; memory per key is not compared."
   private String undecided(List<Metric> metrics) {
-    return grouped(metrics, metric -> Placing.wordsOf(verdicts(metric))).entrySet().stream()
-        .map(each -> list(each.getValue().stream().map(this::bareNoun).toList()) + ": " + each.getKey())
+    return grouped(metrics, metric -> Placing.wordsOf(verdicts(metric))).values().stream()
+        .map(alike -> list(alike.stream().map(this::bareNoun).toList()) + " "
+            + undecidedVerb(verdicts(alike.getFirst()), alike.size()))
         .collect(Collectors.joining("; ", kind == RunAnswer.Kind.BASELINE ? "against the baseline, " : "", "."));
+  }
+
+  private static String undecidedVerb(List<PairVerdict> verdicts, int subjectCount) {
+    boolean isCompared = verdicts.stream().anyMatch(PairVerdict::isCompared);
+    String singular = isCompared ? "shows " : "is ";
+    String plural = isCompared ? "show " : "are ";
+    return (subjectCount == 1 ? singular : plural) + Placing.wordsOf(verdicts);
   }
 
   /// A clause for each outcome that occurs, the decided ones first.
@@ -285,7 +294,8 @@ final class AnswerSentence {
   }
 
   static String unit(Metric metric) {
-    String unit = metric.equals(Metric.FILE_READS) ? "file reads per get" : metric.unit();
+    boolean isOfFileReads = metric.equals(Metric.FILE_READS) || metric.equals(Metric.SCAN_FILE_READS);
+    String unit = isOfFileReads ? AnswerTable.column(metric).unit() : metric.unit();
     return unit.matches("×?") ? "" : " " + unit;
   }
 

@@ -26,8 +26,10 @@ public record AnswerTable(
     List<Column> columns, List<Row> rows, boolean isOfBaselines, List<String> notes, String labelTitle) {
   /// The design of the floor's row.
   public static final String FLOOR = "floor";
+  /// What a reader sees in its place.
+  public static final String FLOOR_NAME = "no-op engine";
   /// The note that explains it.
-  public static final String FLOOR_NOTE = "The floor is an engine that stores nothing.";
+  public static final String FLOOR_NOTE = "The no-op engine stores nothing.";
 
   static final AnswerTable NONE = new AnswerTable(List.of(), List.of(), false, List.of(), "");
   static final StudyView.Labels NO_LABELS = new StudyView.Labels("", _ -> "");
@@ -35,7 +37,7 @@ public record AnswerTable(
   private static final int MAX_COLUMNS = 8;
   private static final Map<Metric, String> UNITS = Map.of(Metric.ENGINE_WRITE, "per client byte",
       Metric.FILE_READS, "file reads per get", Metric.REQUEST_FILE_READS, "per get or scan",
-      Metric.ENGINE_SPACE_MEAN, "per live byte");
+      Metric.SCAN_FILE_READS, "file reads per scan", Metric.ENGINE_SPACE_MEAN, "per live byte");
   private static final Entry ABSENT = Entry.alone(Double.NaN, false);
 
   /// A metric with its heading.
@@ -133,7 +135,7 @@ public record AnswerTable(
           labels.text().apply(summary))));
       List<Entry> floor = metrics.stream().map(metric -> floor(run, point, metric)).toList();
       if (!floor.stream().allMatch(ABSENT::equals)) {
-        rows.add(new Row(group, FLOOR, FLOOR, floor, ""));
+        rows.add(new Row(group, FLOOR_NAME, FLOOR, floor, ""));
       }
     }
     return new AnswerTable(metrics.stream().map(AnswerTable::column).toList(), List.copyOf(rows),

@@ -50,8 +50,8 @@ public final class DrainedThroughput {
   /// How to read it beside the plain throughput; empty unless both are among the metrics.
   public static Optional<String> note(List<Metric> metrics) {
     return metrics.containsAll(List.of(Metric.MAX_THROUGHPUT, Metric.DRAINED_THROUGHPUT))
-        ? Optional.of("Throughput leaves out the compaction still pending, and drained throughput waits for all of "
-            + "it; read them as an upper and a lower bound.")
+        ? Optional.of("Throughput without and with pending compaction are an upper and a lower bound on what a "
+            + "design sustains.")
         : Optional.empty();
   }
 

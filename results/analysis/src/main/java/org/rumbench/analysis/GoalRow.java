@@ -282,7 +282,7 @@ public record GoalRow(
     boolean hasFloor = floorMicros != null && cells.stream().anyMatch(cell ->
         cell.phase(Phase.MAX).filter(max -> NetCpuTime.micros(run.floor(), cell, max).isPresent()).isPresent());
     return text.isEmpty() ? "" : text + (other == null ? "" : " / " + cpuMicros(others)) + " µs"
-        + (hasFloor ? String.format(Locale.ROOT, ", of which %.1f are the floor's", floorMicros) : "");
+        + (hasFloor ? String.format(Locale.ROOT, ", of which %.1f are the no-op engine's", floorMicros) : "");
   }
 
   private String cpuMicros(Stream<Cell> cells) {

@@ -62,11 +62,12 @@ public final class Headlines {
     return switch (metric.key()) {
       case "max-throughput", "run.throughput" -> "Throughput";
       case "engine-write" -> "Write amplification";
-      case "engine-write-load" -> "Write amplification, load";
-      case "table-write" -> "Write amp. without WAL";
+      case "engine-write-load" -> "Write amplification of the load";
+      case "table-write" -> "Write amplification without WAL";
       case "table-read" -> "SSTables per read";
       case "file-reads", "request-file-reads" -> "Read amplification";
-      case "scan-file-reads" -> "File read count";
+      case "load-throughput" -> "Load throughput";
+      case "scan-file-reads" -> "Read amplification of scans";
       case "read-bytes" -> "Read amplification in bytes";
       case "file-bytes" -> "File bytes per get";
       case "read-sources" -> "Sources per read";
@@ -78,7 +79,7 @@ public final class Headlines {
       case "background-read" -> "Background reads";
       case "false-positives" -> "False positives";
       case "memory-fixed" -> "Fixed memory";
-      default -> metric.title().replace(" response ", " latency ");
+      default -> metric.title().replace(" response ", " latency ").replace("Throughput, ", "Throughput in phase ");
     };
   }
 

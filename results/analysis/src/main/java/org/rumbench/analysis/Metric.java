@@ -287,7 +287,8 @@ public final class Metric {
       MetricFamily.OTHER, CompactionCycles::of));
   /// The rate of a closed loop if its settling or drain counts as part of it, so that no design ends with a backlog.
   public static final Metric DRAINED_THROUGHPUT = register(new Metric(
-      MetricSpec.of("drained-throughput", "Drained throughput", "op/s", HIGHER, TIMED).inPhase(Phase.MAX),
+      MetricSpec.of("drained-throughput", "Throughput including pending compaction", "op/s", HIGHER, TIMED)
+          .inPhase(Phase.MAX),
       MetricFamily.DRAINED_THROUGHPUT, DrainedThroughput::of));
   /// Reads of files by a scan, on all replicas; what memory answers costs none.
   public static final Metric SCAN_FILE_READS = core("scan-file-reads", MetricFamily.SCAN_READS,

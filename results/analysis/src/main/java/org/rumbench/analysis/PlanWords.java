@@ -21,7 +21,7 @@ public final class PlanWords {
         .replaceFirst("^cells: \\d+, ([^:]+): .*", "order: $1")
         .replaceFirst("(?<=^order: |^order: some )in turns", "alternately")
         .replaceFirst("^no turns: ", "notice: not measured alternately: ")
-        .replace("target: a bare engine", "target: one engine without a cluster")
+        .replaceFirst("target: a (bare|single) engine", "target: one engine without a cluster")
         .replaceFirst("N=(\\d+) R=(\\d+) W=(\\d+)", "replication factor $1, read quorum $2, write quorum $3")
         .replace(", buffered writes", ", no fsync per write");
   }

@@ -64,6 +64,16 @@ public final class PointLabels {
     return value.matches(NUMBER + ".*|true|false|on|off") ? Units.plain(key) + " " + grouped(value) : value;
   }
 
+  /// A point within a sentence, such as `with 8 KB values`.
+  static String phrase(String pointName) {
+    return switch (pointName) {
+      case "default" -> "by default";
+      case "rate-limited" -> "with a rate limit";
+      case "base case" -> "in the base case";
+      default -> "with " + pointName;
+    };
+  }
+
   private static String grouped(String value) {
     return value.matches("[1-9][0-9]{3,17}") ? String.format(Locale.ROOT, "%,d", Long.parseLong(value)) : value;
   }

@@ -75,7 +75,7 @@ public record RunAnswer(
         Stream.of(failures(run, answer), ShortReplays.warnings(whole), MissingValue.warnings(run), importWarnings(run),
             driverLimit(run, answer),
             new PairedFinding(run, answer.metrics).warnings().stream(), answer.warnings.stream(),
-            CpuContention.warnings(run, answer.metrics), scarcePercentiles(run))
+            CpuContention.warnings(run, answer.metrics), scarcePercentiles(run), excessMemory(run, answer))
             .flatMap(each -> each).distinct().toList();
     return new RunAnswer(answer.sentence, details.strip(), answer.table,
         CpuContention.saidOnce(run, answer.table, warnings),
@@ -162,22 +162,36 @@ public record RunAnswer(
     List<CellSummary> summaries = CellSummary.of(run);
     List<Metric> missing = Optional.ofNullable(run.experiment().answer()).stream().flatMap(each -> each.metrics().stream())
         .flatMap(key -> MetricCatalogue.find(catalogue, key).stream()).filter(metric -> !answer.metrics.contains(metric)).toList();
-    return Stream.concat(catalogue.stream()
-        .filter(metric -> metric.spec().direction() == Direction.ZERO && !answer.metrics.contains(metric))
-        .flatMap(metric -> failure(metric, summaries).stream()),
+    Stream<Warning> failures = expectedZero(run, answer).filter(metric -> !isOfMemory(metric))
+        .flatMap(metric -> valuesAboveZero(metric, summaries).map(values -> metric.title() + ": " + values).stream())
+        .map(summary -> new Warning(Warning.Group.FAILED, summary, Remedy.NONE));
+    return Stream.concat(failures,
         missing.isEmpty() ? Stream.empty() : new RunWarnings(run, missing).ofMarks().stream());
   }
 
-  private static Optional<Warning> failure(Metric metric, List<CellSummary> summaries) {
+  /// Exceeding the budget is a result, not a failure.
+  private static Stream<Warning> excessMemory(RunRecord run, RunAnswer answer) {
+    return expectedZero(run, answer).filter(RunAnswer::isOfMemory)
+        .flatMap(metric -> valuesAboveZero(metric, CellSummary.of(run)).stream())
+        .map(values -> new Warning(Warning.Group.NOT_COMPARABLE, "the excess memory is " + values, Remedy.NONE));
+  }
+
+  private static Stream<Metric> expectedZero(RunRecord run, RunAnswer answer) {
+    return MetricCatalogue.of(run).stream()
+        .filter(metric -> metric.spec().direction() == Direction.ZERO && !answer.metrics.contains(metric));
+  }
+
+  private static boolean isOfMemory(Metric metric) {
+    return metric.key().startsWith("memory.");
+  }
+
+  private static Optional<String> valuesAboveZero(Metric metric, List<CellSummary> summaries) {
     List<CellSummary> failed = summaries.stream().filter(each -> RunFinding.value(each, metric) > 0).toList();
     String values = failed.size() > RunFinding.MAX_NAMED
         ? "%s in %d of %d cases".formatted(AnswerSentence.range(metric, failed), failed.size(), summaries.size())
-        : failed.stream().map(each -> AnswerSentence.range(metric, List.of(each)) + " for " + each.name())
-            .collect(Collectors.joining(", "));
-    // Exceeding the budget is a result.
-    Warning.Group group = metric.key().startsWith("memory.") ? Warning.Group.NOT_COMPARABLE : Warning.Group.FAILED;
-    return Optional.of(new Warning(group, metric.title() + ": " + values, Remedy.NONE))
-        .filter(_ -> !failed.isEmpty());
+        : RunFinding.list(
+            failed.stream().map(each -> AnswerSentence.range(metric, List.of(each)) + " for " + each.name()).toList());
+    return Optional.of(values).filter(_ -> !failed.isEmpty());
   }
 
   private static RunAnswer chosen(RunRecord run, List<StudyView> studies) {
@@ -345,7 +359,8 @@ public record RunAnswer(
         .findFirst().orElse(new StudyView.Headline(tabulated.stream().limit(MOST_METRICS).toList()));
     List<Metric> metrics = first instanceof StudyView.Headline headline ? headline.metrics() : List.of();
     List<Metric> doubted = !metrics.isEmpty() ? metrics : tabulated.isEmpty() ? Headlines.of(run) : tabulated;
-    AnswerTable table = tableOf(run, study, metrics.isEmpty() ? tabulated : metrics);
+    boolean hasLabels = study.blocks().stream().anyMatch(StudyView.Labels.class::isInstance);
+    AnswerTable table = tableOf(run, study, metrics.isEmpty() || hasLabels ? tabulated : metrics);
     return new RunAnswer(parts[0], parts.length > 1 ? parts[1] : "", table,
         warnings(run, doubted, table).toList(), metrics, Kind.DESIGNS,
         first instanceof StudyView.Headline ? null : first, study);

@@ -37,7 +37,8 @@ public final class RunFinding {
         String.join(" ", new PairedFinding(run, metrics).remarks()),
         Headlines.hasBinding(CellSummary.of(run), metrics) ? Headlines.BINDING : "",
         Footprint.hasFewKeys(run)
-            ? "With so few keys, preallocated files inflate the peak space, and the memory per key may not scale."
+            ? "With so few keys, preallocated files inflate the peak space amplification, "
+                + "and the memory per key may not scale."
             : "",
         run.cells().stream().anyMatch(Cell::isSimulated)
             ? "Throughput and latency come from a timing model."
@@ -48,7 +49,8 @@ public final class RunFinding {
     return run.cells().stream().anyMatch(cell -> cell.hasMark(kind));
   }
 
-  static String list(List<String> names) {
+  /// Names within a sentence: `a, b and c`.
+  public static String list(List<String> names) {
     return names.size() < 2
         ? String.join("", names)
         : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();

@@ -96,8 +96,8 @@ public final class RunWarnings {
         .flatMap(metric -> run.floor().warnings(OfferedRate.phaseOf(metric)).stream())
         .filter(mark -> Warnings.isDoubt(mark.kind()))
         .filter(mark -> doubts(mark.kind()).stream().noneMatch(doubt -> doubt.metric.isLatency()))
-        .map(mark -> new Warning(Warnings.group(mark), "the floor's latency", Remedy.NONE,
-            "The floor " + Warnings.predicate(mark.kind()) + ": " + mark.reason() + "."));
+        .map(mark -> new Warning(Warnings.group(mark), "the no-op engine's latency", Remedy.NONE,
+            "The no-op engine " + Warnings.predicate(mark.kind()) + ": " + mark.reason() + "."));
   }
 
   /// For the designs whose latency phase was too short for the cycle of their largest compaction, or may have been.

@@ -70,7 +70,7 @@ final class SweepSentence {
     ranked.forEach(metric -> leaderChange(metric).ifPresent(sentences::add));
     sentences.add(String.join("; ", Stream.concat(steadyLeaders(ranked), unchanged(unstated)).toList()));
     if (courses.stream().flatMap(each -> each.trends.stream()).anyMatch(CurveTrend::isTentative)) {
-      sentences.add("what only appears so may be noise; " + PairEvidence.MIN_REPEATS + " repeats would test it");
+      sentences.add("an apparent change may be noise; " + PairEvidence.MIN_REPEATS + " repeats would test it");
     }
     return sentences.stream().filter(each -> !each.isEmpty())
         .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1) + ".")
@@ -126,10 +126,11 @@ final class SweepSentence {
     return " " + scope + ", most" + named(course, sorted.getLast()) + " and least" + named(course, sorted.getFirst());
   }
 
-  /// " for leveled with rate-limited (…)", without the names that all curves share.
+  /// " for leveled with 4 KB values (…)", without the names that all curves share.
   private String named(Course course, CurveTrend trend) {
     String others = course.sweep.others(trend.points().getFirst());
-    return (rivals.isOfOneDesign() ? "" : " for " + design(trend)) + (others.isEmpty() ? "" : " with " + others)
+    return (rivals.isOfOneDesign() ? "" : " for " + design(trend))
+        + (others.isEmpty() ? "" : " " + PointLabels.phrase(others))
         + " (" + values(course.sweep, trend) + ")";
   }
 
@@ -142,7 +143,8 @@ final class SweepSentence {
     Function<CellSummary, String> number = each -> AnswerSentence.bareRange(trend.metric(), List.of(each));
     String unit = AnswerSentence.unit(trend.metric());
     List<CellSummary> points = trend.points();
-    if (points.size() == sweep.size() && points.size() <= SweepCurves.MAX_LISTED) {
+    boolean isOneChange = points.size() == 2 && trend.isOrdered() && !trend.changes().isEmpty();
+    if (points.size() == sweep.size() && points.size() <= SweepCurves.MAX_LISTED && !isOneChange) {
       return list(points.stream().map(number).toList()) + unit;
     }
     if (points.size() == sweep.size() && trend.isOrdered() && !trend.turns()) {

@@ -26,7 +26,8 @@ public record TailSimulation(
 
   private static final List<Metric> METRICS = List.of(Metric.READ_P99, Metric.READ_P999);
   private static final String LIMITS =
-      "Compaction has no rate limit here, and larger nodes have a longer p99.9 under an LSM tree.";
+      "Compaction has no rate limit here. Larger nodes, or other assumptions about the disk, can change the tails of "
+          + "an LSM tree severalfold.";
 
   /// How far the simulation has come.
   public enum State {

@@ -21,22 +21,20 @@ public record Warning(Group group, String summary, Remedy remedy, String detail,
 
   /// In the order of display.
   public enum Group {
-    FAILED("Failed: ", "; "),
-    NOT_COMPARABLE("Not comparable: ", "; "),
-    NOISY_MACHINE("Noisy machine: ", "; "),
-    TOO_SHORT("Run too short for ", ", for ");
+    FAILED("Failed: "),
+    NOT_COMPARABLE("Not comparable: "),
+    NOISY_MACHINE("Noisy machine: "),
+    TOO_SHORT("The run is too short to judge ");
 
     private final String title;
-    private final String separator;
 
-    Group(String title, String separator) {
+    Group(String title) {
       this.title = title;
-      this.separator = separator;
     }
 
     /// What a step against a warning of this summary is for.
     String purpose(String summary) {
-      return "to address '" + title + summary + "'";
+      return this == TOO_SHORT ? "to judge " + summary : "to address '" + title + summary + "'";
     }
   }
 
@@ -59,13 +57,13 @@ public record Warning(Group group, String summary, Remedy remedy, String detail,
     return new Warning(group, summary, remedy, detail, true);
   }
 
-  /// All in one line, for the first screen: `Noisy machine: other load. Run too short for latency.`
+  /// All in one line, for the first screen: `Noisy machine: other load. The run is too short to judge latency.`
   public static String line(List<Warning> warnings) {
     return String.join(" ", lines(warnings.stream().filter(each -> !each.isForDetails)
         .map(each -> new Warning(each.group, each.summary, Remedy.NONE)).toList()));
   }
 
-  /// A line for each group that occurs, with the remedies: `Run too short for latency (add --seconds 180).`
+  /// A line for each group that occurs, with the remedies: `The run is too short to judge latency (add --seconds 180).`
   public static List<String> lines(List<Warning> warnings) {
     return warnings.stream().collect(Collectors.groupingBy(Warning::group, TreeMap::new, Collectors.toList()))
         .entrySet().stream().map(each -> line(each.getKey(), each.getValue())).toList();
@@ -84,6 +82,10 @@ public record Warning(Group group, String summary, Remedy remedy, String detail,
     List<String> clauses = new ArrayList<>();
     summariesByRemedy.forEach((remedy, summaries) ->
         clauses.addAll(remedy.isEmpty() ? summaries : List.of(RunFinding.list(summaries) + " (" + remedy + ")")));
-    return group.title + String.join(group.separator, clauses) + ".";
+    if (group != Group.TOO_SHORT) {
+      return group.title + String.join("; ", clauses) + ".";
+    }
+    boolean hasRemedy = !summariesByRemedy.keySet().stream().allMatch(String::isEmpty);
+    return group.title + (hasRemedy ? String.join(", or ", clauses) : RunFinding.list(clauses)) + ".";
   }
 }

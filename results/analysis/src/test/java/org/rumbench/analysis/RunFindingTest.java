@@ -78,7 +78,7 @@ class RunFindingTest {
     assertThat(answer(designs, Goal.POINT, against, writes, cell -> cell.sweep().containsValue("100")).sentence())
         .contains("; with 1000 it is ").doesNotContain("*");
     RunAnswer answer = answer(designs, Goal.POINT, against, writes, _ -> true);
-    assertThat(answer.sentence()).isEqualTo("Against the baseline, write amplification: not compared.");
+    assertThat(answer.sentence()).isEqualTo("Against the baseline, write amplification is not compared.");
     assertThat(Warning.lines(answer.warnings()).toString()).containsOnlyOnce("memory budget");
   }
 
@@ -115,7 +115,7 @@ class RunFindingTest {
     assertThat(standings(answer)).containsExactly(BEST, EQUAL, BEATEN, BEATEN);
 
     answer = readCost(100, 101, 102, 100);
-    assertThat(answer.sentence()).contains("Read cost: no significant difference.");
+    assertThat(answer.sentence()).contains("Read cost shows no significant difference.");
     assertThat(answer.table().rows().getFirst().entries().getFirst().placing().words())
         .isEqualTo(Placing.NO_DIFFERENCE);
     assertThat(standings(answer)).containsOnly(EQUAL);
@@ -125,7 +125,7 @@ class RunFindingTest {
   void designsThatEqualTheirBaselinesAreNotCalledEqualToEachOther() throws IOException {
     RunAnswer answer = readCost(Map.of("leveled", "tiered", "bitcask", "wisckey"), 800, 790, 300, 310);
 
-    assertThat(answer.sentence()).isEqualTo("Against the baseline, read cost: no significant difference.");
+    assertThat(answer.sentence()).isEqualTo("Against the baseline, read cost shows no significant difference.");
   }
 
   private static List<AnswerTable.Standing> standings(RunAnswer answer) {
@@ -156,7 +156,7 @@ class RunFindingTest {
     assertThat(lead(run))
         .startsWith("Write amplification is lower for bitcask than for leveled, by a factor of %s."
             .formatted(RatioInterval.number(writes.getFirst() / writes.getLast())))
-        .containsPattern("Update latency p99[^:]*: not compared");
+        .containsPattern("Update latency p99[^;]* are not compared");
     assertThat(warnings(run)).contains("latency, since the offered rates differ (add --set run.rate=");
   }
 
@@ -173,7 +173,7 @@ class RunFindingTest {
   @Test
   void oneRepeatGivesEvenALargeContrastOfTailsNoWinner() throws IOException {
     RunRecord run = withTails(run(1, "leveled", "bitcask"), 12, 3);
-    assertThat(lead(run)).containsPattern("read latency p99[^:]*: not compared");
+    assertThat(lead(run)).containsPattern("read latency p99[^;]* are not compared");
     assertThat(NextStep.alternatives(run, RunAnswer.of(run, List.of())).toString())
         .containsPattern("latency[^(]* \\(add --repeats 5");
   }

@@ -102,7 +102,7 @@ class SweepSentenceTest {
         cell -> ChangedRuns.tail(cell, cell.sweep().containsValue("1") ? 1_500_000 : 4_500_000));
 
     assertThat(new SweepSentence(run, List.of("threads")).of(List.of(Metric.READ_P99), List.of()))
-        .contains("appears to rise for leveled (1.50 and 4.50 ms)").contains("5 repeats would test it");
+        .contains("appears to rise for leveled (from 1.50 to 4.50 ms)").contains("5 repeats would test it");
   }
 
   @Test

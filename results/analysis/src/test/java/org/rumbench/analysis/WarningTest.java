@@ -17,8 +17,9 @@ class WarningTest {
         new Warning(Group.TOO_SHORT, "CPU time", Remedy.set("run.repeats", 5)));
 
     assertThat(Warning.lines(warnings)).containsExactly("Failed: Lost writes: 3 for leveled.",
-        "Run too short for latency (add --seconds 180), for throughput and CPU time (add --repeats 5).");
+        "The run is too short to judge latency (add --seconds 180), or throughput and CPU time (add --repeats 5).");
     assertThat(Warning.line(warnings))
-        .isEqualTo("Failed: Lost writes: 3 for leveled. Run too short for latency, for throughput, for CPU time.");
+        .isEqualTo("Failed: Lost writes: 3 for leveled. "
+            + "The run is too short to judge latency, throughput and CPU time.");
   }
 }

@@ -43,7 +43,8 @@ final class FallingThroughput {
       return Optional.empty();
     }
     String reason = String.format(Locale.ROOT,
-        "drained throughput is %,.0f op/s, but the rate still fell, to %,.0f in the last third; raise max.seconds",
+        "throughput including pending compaction is %,.0f op/s, but the rate still fell, to %,.0f in the last "
+            + "third; raise max.seconds",
         drainedRate, lastRate);
     return Optional.of(new Mark(MarkKind.NOT_STEADY, MarkCause.FALLING_THROUGHPUT, reason).inPhase(Phase.MAX));
   }

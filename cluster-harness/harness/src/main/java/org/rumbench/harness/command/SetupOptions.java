@@ -40,7 +40,7 @@ final class SetupOptions {
   private @Nullable String writeQuorum;
 
   @Option(names = "--threads", paramLabel = "N",
-      description = "Requests at once in a closed loop: N threads on a bare engine, N in flight in a cluster.")
+      description = "Requests at once in a closed loop: N threads on a single engine, N in flight in a cluster.")
   private @Nullable String threads;
 
   @Option(names = "--zipf", paramLabel = "EXPONENT", description = WorkloadOptions.ZIPF)

@@ -76,6 +76,6 @@ public final class AdHocExperiment {
     String target = nodes == 1 ? "one node" : "%s nodes (N=%s, R=%s, W=%s)".formatted(nodes,
         settings.text(ClusterSize.REPLICAS), settings.text(ClusterSize.READ), settings.text(ClusterSize.WRITE));
     return "What does %s cost under %s, on %s?"
-        .formatted(designs, workload, settings.target().isBare() ? "a bare engine" : target);
+        .formatted(designs, workload, settings.target().isBare() ? "a single engine" : target);
   }
 }

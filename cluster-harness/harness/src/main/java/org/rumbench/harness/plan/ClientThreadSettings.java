@@ -8,11 +8,12 @@ public final class ClientThreadSettings {
   static final int MAX_COUNT = 1_024;
   /// Their number.
   public static final Key<Long> COUNT = Key.positive("clientThreads", 1,
-      "independent clients of a bare engine in the measured phases, each with a phase's inFlight; they share its rate")
+      "independent clients of a single engine in the measured phases, each with a phase's inFlight; "
+          + "they share its rate")
       .atMost(MAX_COUNT).onlyOn(TargetKind::isBare);
   /// The threads to which a single client hands its reads instead.
   public static final Key<Long> READ_THREADS = Key.count("readThreads", 0,
-      "threads for the gets and scans of a bare engine, and so the queue depth of its reads; 0: the driver's thread, "
+      "threads for the gets and scans of a single engine, and so the queue depth of its reads; 0: the driver's thread, "
           + "which always writes").atMost(255).onlyOn(TargetKind::isBare);
 
   private ClientThreadSettings() {}
@@ -41,7 +42,7 @@ public final class ClientThreadSettings {
   static Optional<String> unmetNeed(Configuration settings) {
     if (TraceSettings.isOn(settings)) {
       return Optional.of(
-          "a generated workload on a bare engine; replay a trace with " + READ_THREADS + ", or on a cluster");
+          "a generated workload on a single engine; replay a trace with " + READ_THREADS + ", or on a cluster");
     }
     return StudyPlan.all(settings).filter(study -> !study.needs().isEmpty() || study.ownPhase() != null).findFirst()
         .map(study -> study.key().name() + " to be off");

@@ -18,7 +18,7 @@ public final class Concurrency {
   private static final int MAX_THREADS = 65_536;
   /// That number.
   public static final Key<Long> THREADS = Key.count(KEY, 0,
-      "requests at once in a closed loop: client threads on a bare engine, operations in flight in a cluster; unless "
+      "requests at once in a closed loop: client threads on a single engine, operations in flight in a cluster; unless "
           + "set, the threadcount of a workload file; 0: clientThreads and inFlight decide")
       .atMost(MAX_THREADS).with(Key.Trait.SWITCH);
   static final Key<Long> MAX_READ_LANES = Key.positive("cluster.maxReadLanes", 64,
@@ -83,7 +83,7 @@ public final class Concurrency {
     Map<String, String> derived = new TreeMap<>(Map.of(KEY, Long.toString(threads)));
     boolean isBare = settings.target().isBare();
     if (threads > 0 && isBare) {
-      UserException.require(threads <= ClientThreadSettings.MAX_COUNT, "a bare engine takes at most "
+      UserException.require(threads <= ClientThreadSettings.MAX_COUNT, "a single engine takes at most "
           + ClientThreadSettings.MAX_COUNT + " threads, not " + threads + "; give fewer with --threads");
       derived.put(ClientThreadSettings.COUNT.name(), Long.toString(threads));
       derived.put(ClientThreadSettings.READ_THREADS.name(), "0");

@@ -12,7 +12,7 @@ public final class NodeDirectories {
 
   static final Key<String> SETTING = Key.text(KEY, "-",
       "empty or new directories for the nodes' files, such as one per disk, separated by commas; the nodes take them "
-          + "in turn, and a bare engine takes the first; '-': all use data.dir")
+          + "in turn, and a single engine takes the first; '-': all use data.dir")
       .onlyIf(StoreKeys::hasFiles, "storage is memory").with(Key.Trait.SWITCH);
 
   private NodeDirectories() {}

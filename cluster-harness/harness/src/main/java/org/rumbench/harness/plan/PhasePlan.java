@@ -120,7 +120,7 @@ public record PhasePlan(
         Key.decimal(name + ".rate", plain(rate),
             "offered rate of an open loop, in op/s; 0: use commonShare or rateShare"),
         Key.decimal(name + CommonRate.SHARE, plain(commonShare),
-            "offered rate as a fraction of rate.base, equal for all designs and the floor; 0: use rateShare"),
+            "offered rate as a fraction of rate.base, equal for all designs and the no-op engine; 0: use rateShare"),
         Key.bool(name + SETTLE, false,
             "after phase " + name + ", wait for the compaction backlog, so that the next phase does not inherit it"),
         Key.positive(name + ".burst", 64,

@@ -71,7 +71,7 @@ public final class Settings {
 
   /// Whether a point has a separate floor, for the driver's own time.
   public static final Key<Boolean> DRIVER_COST = bool("driverCost", false,
-      "measure the driver's own time per operation at this point too; the floor does so at the first point")
+      "measure the driver's own time per operation at this point too; the no-op engine does so at the first point")
       .onlyOn(TargetKind::isBare).onlyIf(settings -> settings.booleanOf("floor"), "floor is false").with(SWITCH);
 
   /// The most events that the record of a cell lists.
@@ -161,7 +161,8 @@ public final class Settings {
       MAX_EVENTS,
       SHARED_JVM,
       ZeroValues.SETTING,
-      bool("floor", true, "also measure an engine that stores nothing, and for a cluster a bare network exchange")
+      bool("floor", true,
+          "also measure a no-op engine, which stores nothing, and for a cluster the network exchange alone")
           .perRun(MOVE).onlyOn(kind -> kind.isRealCluster() || kind.isBare()).with(SWITCH),
       ClientThreadSettings.READ_THREADS,
       Concurrency.THREADS,

@@ -14,8 +14,8 @@ public final class SpaceLadders {
   public static final String KEY = "space.step";
 
   static final Key<?> SETTING = Key.of(new Setting(KEY, Setting.Kind.LONG, "0", List.of(),
-      "step on each design's ladder of options: below 0 less space and more writes, above 0 the reverse; a sweep "
-          + "skips the steps that a design lacks"));
+      "preset of each design's options: below 0 less disk and more writes, above 0 the reverse; a sweep "
+          + "skips the presets that a design lacks"));
 
   private SpaceLadders() {}
 
@@ -66,7 +66,7 @@ public final class SpaceLadders {
     if (step == 0 || of(design).containsKey(step)) {
       return true;
     }
-    UserException.require(isSwept, KEY + " is " + step + ", but the steps of " + design.name() + " are "
+    UserException.require(isSwept, KEY + " is " + step + ", but the presets of " + design.name() + " are "
         + of(design).firstKey() + " to " + of(design).lastKey());
     return false;
   }

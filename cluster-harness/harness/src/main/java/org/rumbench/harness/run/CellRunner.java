@@ -243,7 +243,7 @@ final class CellRunner implements AutoCloseable {
   private Started startInTurns(PlannedCell cell) throws IOException {
     CellRequest request = request(cell, true);
     CellProcess process = (CellProcess) launcher.start(request);
-    String name = cell.role() == PlannedCell.Role.FLOOR ? "floor" : progress.nameOf(cell);
+    String name = cell.role() == PlannedCell.Role.FLOOR ? "no-op engine" : progress.nameOf(cell);
     Consumer<String> onProgress = line -> terminal.println("      " + line + "  " + name);
     return new Started(cell, request, new TurnMember(process, onProgress, progress::onFigures));
   }

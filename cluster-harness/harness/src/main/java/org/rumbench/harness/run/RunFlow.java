@@ -193,8 +193,8 @@ final class RunFlow {
   private void measureDriverCosts() throws IOException, InterruptedException {
     for (PlannedCell floor : FloorCell.ofLaterPoints(plan)) {
       if (!runner.isInterrupted() && driverCosts.stream().noneMatch(cost -> cost.sweep().equals(floor.sweep()))) {
-        terminal.println("[floor] the driver alone, at " + Cell.pointName(floor.sweep()));
-        progress.onWork("[floor]");
+        terminal.println("[no-op engine] the driver alone, at " + Cell.pointName(floor.sweep()));
+        progress.onWork("[no-op engine]");
         addDriverCost(floor, runner.run(floor));
         deleteFiles(Set.of("floor-" + floor.id()));
       }
@@ -204,7 +204,7 @@ final class RunFlow {
   private void addDriverCost(PlannedCell floor, CellResult result) {
     Optional<DriverCost> cost = FloorCell.driverCost(floor, result.timeline()).filter(_ -> result.cell().isComplete());
     if (cost.isPresent() && result.cell().hasMark(MarkKind.DISTURBED)) {
-      terminal.println("      the floor was disturbed, so the driver's own time is not stated");
+      terminal.println("      the no-op engine was disturbed, so the driver's own time is not stated");
     } else {
       cost.ifPresent(driverCosts::add);
     }
@@ -318,7 +318,7 @@ final class RunFlow {
 
   private void announce(PlannedCell cell) {
     if (cell.role() == PlannedCell.Role.FLOOR) {
-      terminal.println("[floor] an engine that stores nothing"
+      terminal.println("[no-op engine] the harness alone, with an engine that stores nothing"
           + (cell.sweep().isEmpty() ? "" : ", with the settings of the first point"));
     } else {
       terminal.printf("[%d/%d] %s%n", numberOf(cell), numbers.size(), progress.nameOf(cell));

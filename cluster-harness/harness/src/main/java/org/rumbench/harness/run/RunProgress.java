@@ -85,7 +85,7 @@ final class RunProgress {
 
   /// A cell begins: that of a number, from 1, or the floor, of number 0 or the one after the last.
   synchronized void onCell(int number, PlannedCell cell) {
-    subject = number == 0 || number > cells ? "[floor]" : "[" + number + "/" + cells + "] " + cell.design();
+    subject = number == 0 || number > cells ? "[no-op engine]" : "[" + number + "/" + cells + "] " + cell.design();
     isInCell = true;
     isAgeing = cell.script().agesForOthers();
     isSideBySide = speedups.containsKey(cell.id());

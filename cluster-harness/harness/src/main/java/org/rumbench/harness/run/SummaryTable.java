@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.FileReads;
 import org.rumbench.analysis.Headlines;
@@ -36,7 +37,7 @@ public final class SummaryTable {
 
   private static final List<Column> SPEED = List.of(
       new Column("max op/s", Metric.MAX_THROUGHPUT, "closed loop"),
-      new Column("drained", Metric.DRAINED_THROUGHPUT, "with the wait for its compaction backlog"),
+      new Column("with backlog", Metric.DRAINED_THROUGHPUT, "throughput including pending compaction"),
       new Column("CPU per op", Metric.CPU_PER_OPERATION, "in that loop, the driver's included"),
       new Column("run op/s", Metric.RUN_THROUGHPUT, "the load at which latency is measured, from the intended start"),
       new Column("read p50", Metric.READ_P50, ""),
@@ -70,7 +71,7 @@ public final class SummaryTable {
   private static final List<String> PHASE_HEADER =
       List.of("op/s", "read p50", "read p99", "read p99.9", "read max", "update p50", "update p99", "update p99.9",
           "update max");
-  private static final String FLOOR = "floor";
+  private static final String FLOOR = AnswerTable.FLOOR_NAME;
 
   private final RunRecord run;
   private final List<CellSummary> summaries;
@@ -151,7 +152,7 @@ public final class SummaryTable {
   private void floor(List<String> names, String phase, List<Metric> metrics) {
     Floor floor = run.floor();
     floor.openLoop(phase).ifPresent(open -> {
-      notes.add("floor: the harness's own overhead, with an engine that stores nothing"
+      notes.add("no-op engine: stores nothing, and so shows the harness's own overhead"
           + (floor.sweep() == null ? "" : ", at the first point"));
       List<MarkKind> warnings = floor.warnings(phase).stream().map(Mark::kind).toList();
       Double max = floor.noopOperationsPerSecond();

@@ -55,7 +55,7 @@ final class DeviceView {
         .map(each -> each.getKey() + (each.getValue().contains("") ? "" : " on " + String.join(", ", each.getValue()))).toList();
     String finding = findings.isEmpty()
         ? ""
-        : "Lowest " + method.toLowerCase(Locale.ROOT) + " read p99, or with no significant difference from it: "
+        : "These designs have the lowest " + method.toLowerCase(Locale.ROOT) + " read p99, or tie for it: "
             + String.join("; ", findings) + ".";
     return new StudyView(DeviceStudy.NAME, method + " devices", finding, isVaried && mayLead, blocks);
   }

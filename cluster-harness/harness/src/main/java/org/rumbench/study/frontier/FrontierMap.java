@@ -27,7 +27,7 @@ record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> boun
         new StudyView.Details("The same by " + other.words(), grid(other)),
         new StudyView.Details("Every setting", FrontierView.everySetting(summaries)),
         new StudyView.Note("A tile gives the lowest write amplification, and how many times as much the next design "
-            + "writes. Values are interpolated between each design's steps, and those within 15 % tie. So does "
+            + "writes. Values are interpolated between each design's presets, and those within 15 % tie. So does "
             + "a design that would win, but exceeds the bound by up to 3 %. Space is per uncompressed live byte.")));
   }
 
@@ -54,7 +54,7 @@ record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> boun
         List<StudyView.Tile> tiles = points.stream()
             .map(point -> ofVariant.stream().filter(each -> point(each).equals(point)).toList())
             .map(ofPoint -> tile(FrontierView.curves(ofPoint, space), bound)).toList();
-        rows.add(new StudyView.GridRow(space.words() + " up to " + FrontierView.plain(bound) + "×" + variant, tiles));
+        rows.add(new StudyView.GridRow(space.words() + " up to " + FrontierView.plain(bound) + variant, tiles));
       }
     });
     return new StudyView.Grid("Least write amplification within a bound on " + space.words(), "bound", points, rows);
@@ -72,7 +72,7 @@ record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> boun
       return new StudyView.Tile("", String.join(", ", leaders), figure + (leaders.size() > 1 ? "tie" : "just over"));
     }
     String lead = ranked.size() == 1
-        ? "only fit"
+        ? "no other fits"
         : String.format(Locale.ROOT, "lead %.1f×", ranked.get(1).write() / least);
     return new StudyView.Tile(leaders.getFirst(), leaders.getFirst(), figure + lead);
   }
@@ -86,9 +86,11 @@ record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> boun
     Stream<String> winners = wins.entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .map(each -> each.getKey() + " in " + each.getValue());
     String winning = winners.collect(Collectors.joining(", "));
-    return "Of " + tiles.size() + " cases with a bound on " + space.words() + ", the least is written by "
-        + (winning.isEmpty() ? "no single design" : winning)
-        + (ties == 0 ? "" : "; no significant difference in " + ties)
+    return "Of " + tiles.size() + " cases with a bound on " + space.words() + ", "
+        + (winning.isEmpty()
+            ? "no single design writes the least"
+            : winning.replaceFirst(" in ", " writes the least in "))
+        + (ties == 0 ? "" : "; the best designs tie in " + ties)
         + (unmet == 0 ? "" : "; none fits in " + unmet) + ".";
   }
 
@@ -98,7 +100,7 @@ record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> boun
             .map(why -> each.design() + " with " + point(each) + " " + why))
         .collect(Collectors.groupingBy(reason -> reason, LinkedHashMap::new, Collectors.counting()));
     return reasons.isEmpty() ? "" : reasons.entrySet().stream()
-        .map(each -> each.getKey() + " (" + each.getValue() + (each.getValue() == 1 ? " step)" : " steps)"))
+        .map(each -> each.getKey() + " (" + each.getValue() + (each.getValue() == 1 ? " preset)" : " presets)"))
         .collect(Collectors.joining(", ", " Left out: ", "."));
   }
 }

@@ -101,7 +101,8 @@ final class FrontierProbe implements Probe {
       return cell;
     }
     Mark warning = new Mark(MarkKind.UNSETTLED, MarkCause.DRIFT, String.format(Locale.ROOT,
-        "study %s: mean space differs by %.0f %% between the halves of the last phase; raise its overwrites",
+        "study %s: mean space amplification differs by %.0f %% between the halves of the last phase; "
+            + "raise its overwrites",
         FrontierStudy.NAME, 100 * drift)).ofStudy(FrontierStudy.NAME);
     return cell.withMarks(Stream.concat(cell.marks().stream(), Stream.of(warning)).toList());
   }

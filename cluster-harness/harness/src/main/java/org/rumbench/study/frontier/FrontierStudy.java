@@ -33,12 +33,12 @@ public final class FrontierStudy implements Study {
   static final MetricSpec SPACE = metric("space", "Mean space amplification, aged store");
 
   private static final Key<Boolean> ON = Key.bool(NAME, false,
-      "report writes against space in the last phase, over the steps of " + SpaceLadders.KEY);
+      "report write over space amplification in the last phase, for the presets of " + SpaceLadders.KEY);
   private static final Key<String> BOUNDS = Key.text(NAME + ".spaceBounds", "1.25,1.5,2",
       "bounds on space amplification, separated by commas, within which the least write amplification is named")
       .onlyIf(ON::in, NAME + " is off");
   private static final Key<String> BOUND_ON = Key.choice(NAME + ".boundOn", "mean", List.of("mean", "peak"),
-      "the space that these bounds apply to").onlyIf(ON::in, NAME + " is off");
+      "the space amplification that these bounds apply to").onlyIf(ON::in, NAME + " is off");
   private static final Key<Boolean> MAP = Key.bool(NAME + ".map", false,
       "name the design that writes the least for each named point, swept value and bound, as a grid")
       .onlyIf(ON::in, NAME + " is off");

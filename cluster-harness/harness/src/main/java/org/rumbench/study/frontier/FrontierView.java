@@ -30,22 +30,23 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
 
   StudyView view(List<Double> bounds) {
     List<StudyView.Block> blocks = new ArrayList<>(List.of(
-        chart("mean space", "mean space amplification", SPACE),
-        chart("peak space", "peak space amplification", Metric.ENGINE_SPACE_PEAK),
+        chart("mean space amplification", "mean space amplification", SPACE),
+        chart("peak space amplification", "peak space amplification", Metric.ENGINE_SPACE_PEAK),
         chart("reads", "file reads per get", Metric.FILE_READS),
         chart("sorted runs, which scans pay for", "filters probed per get", Metric.FILTERS_PROBED)));
     List<List<String>> rows = new ArrayList<>();
     bounds.forEach(bound -> designs().forEach(design -> rows.add(row(design, bound))));
-    blocks.add(new StudyView.TextRows("The best measured step within a bound on " + space.words(),
-        List.of("space at most", "design", "write amp.", "space", "peak", "arguments"), rows));
+    blocks.add(new StudyView.TextRows("The best measured preset within a bound on " + space.words(),
+        List.of("bound", "design", "write amp.", "mean space amp.", "peak", "arguments"), rows));
     blocks.add(new StudyView.Details("Every setting", everySetting(summaries)));
-    blocks.add(new StudyView.Note("Writes and mean space cover the last phase, logs included; the other values cover all "
-        + "phases, and the peak includes preallocated space. Arguments come on top of the run's own, which the rings also have. "
-        + "The finding interpolates between steps, and values within 15 % tie. A design may do better with other "
+    blocks.add(new StudyView.Note("Write and mean space amplification cover the last phase, logs included; "
+        + "the other values cover all phases, and the peak includes preallocated space. "
+        + "Arguments come on top of the run's own, which the rings also have. "
+        + "The finding interpolates between presets, and values within 15 % tie. A design may do better with other "
         + "options. Set " + FrontierStudy.NAME + ".spaceBounds for other bounds. *: a warning affects the value."));
     String leftOut = summaries.stream().flatMap(each -> obstacle(each).stream().map(why -> each.name() + " " + why))
         .collect(Collectors.joining(", "));
-    return new StudyView(FrontierStudy.NAME, "Writes at equal space",
+    return new StudyView(FrontierStudy.NAME, "Write amplification at equal space amplification",
         bounds.stream().map(this::sentence).collect(Collectors.joining(" "))
             + (leftOut.isEmpty() ? "" : " Left out: " + leftOut + "."), true, blocks);
   }
@@ -108,18 +109,18 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
 
   private String sentence(double bound) {
     List<FrontierCurve.Cost> fitting = FrontierCurve.ranked(curves(summaries, space), bound);
-    String start = "Within a " + space.words() + " of " + plain(bound) + " times the live data, ";
+    String start = "At a " + space.words() + " of up to " + plain(bound) + ", ";
     if (fitting.isEmpty()) {
       return start + "no measured setting fits.";
     }
     List<FrontierCurve.Cost> least = FrontierCurve.leaders(fitting);
     String names = least.stream().map(FrontierView::named).collect(Collectors.joining(" and "));
     if (least.size() > 1) {
-      return start + names + " tie for the least writes.";
+      return start + names + " tie for the lowest write amplification.";
     }
     return start + names + (fitting.size() == 1
         ? " is the only candidate."
-        : " writes the least, ahead of " + named(fitting.get(1)) + ".");
+        : " has the lowest write amplification, ahead of " + named(fitting.get(1)) + ".");
   }
 
   private static String named(FrontierCurve.Cost cost) {

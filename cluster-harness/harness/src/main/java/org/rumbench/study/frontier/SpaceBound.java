@@ -13,6 +13,6 @@ enum SpaceBound {
   }
 
   String words() {
-    return name().toLowerCase(Locale.ROOT) + " space";
+    return name().toLowerCase(Locale.ROOT) + " space amplification";
   }
 }

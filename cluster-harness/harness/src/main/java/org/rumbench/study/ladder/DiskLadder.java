@@ -36,7 +36,7 @@ final class DiskLadder {
       .with(Key.Trait.SWITCH);
   static final Key<Double> OVERWRITES = Key.decimal("ladder.overwrites", "3",
       "writes of each step, as a multiple of the records; a workload with under 25 % writes has the operations of "
-          + "one with 25 %. After a probe, 12 for the common step unless set, or 1.5 on an emulated disk, "
+          + "one with 25 %. After a probe, 12 for the phase run unless set, or 1.5 on an emulated disk, "
           + "and at most 3 for the others")
       .within(0, 1_000).onlyIf(ON);
   static final Key<Double> BACKGROUND_SHARE = Key.decimal("ladder.backgroundShare", "0",
@@ -46,8 +46,8 @@ final class DiskLadder {
   static final String COMMON = "common";
   static final String OWN = "own";
   static final Key<String> STEPS = Key.choice("ladder.steps", "all", List.of("all", OWN, COMMON),
-      "all: every step at a common rate; own: the common step, which is the phase run, and the steps at a rateShare "
-          + "of the design's capacity, the default after a probe; common: only that step, the default on an emulated "
+      "all: every step at a common rate; own: the phase run, which has a common rate, and the steps at a rateShare "
+          + "of the design's capacity, the default after a probe; common: only that phase, the default on an emulated "
           + "disk").onlyIf(ON);
 
   /// The closed loop that finds what limits a design, and roughly at which load.
@@ -282,7 +282,7 @@ final class DiskLadder {
       lines.put("notice: the simulated CPU may saturate before the disk", "rates are then not compared");
     }
     if (hasOnlyCommonStep(settings)) {
-      lines.put("notice: only the common step runs", "--set " + STEPS + "=all adds the whole ladder");
+      lines.put("notice: only one rate runs", "--set " + STEPS + "=all adds the whole rate sweep");
     } else if (!STEPS.in(settings).equals(OWN)) {
       lines.put("notice: the time counts every step", "a saturated design skips the higher steps");
     }
@@ -294,7 +294,7 @@ final class DiskLadder {
     if (share(OperationType.INSERT) > 0) {
       double growth = operations(PhasePlan.run()) * share(OperationType.INSERT) / spec.records();
       lines.put("notice: later steps have more data",
-          "the common one inserts " + Units.number(growth) + " times the load");
+          "the latency phase inserts " + Units.number(growth) + " times the load");
     }
     if (!hasProbe() && 2 * MemoryBudget.bytes(settings) > spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings)) {
       lines.put("notice: the steps may not saturate the disk", "their rates assume that every get reads from it");

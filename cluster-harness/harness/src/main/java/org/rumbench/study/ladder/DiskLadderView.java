@@ -1,10 +1,12 @@
 package org.rumbench.study.ladder;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Headlines;
@@ -12,6 +14,7 @@ import org.rumbench.analysis.LoadInterval;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.OfferedRate;
 import org.rumbench.analysis.RateBounds;
+import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Floor;
@@ -30,6 +33,12 @@ final class DiskLadderView {
   static final String UNLIMITED = "lacksRateLimit";
   static final String ONLY_COMMON_STEP = "onlyCommonStep";
 
+  /// The points of the experiment `tail-latency`.
+  private static final String DEFAULT = "default";
+  private static final String LIMITED = "limited";
+
+  private static final String ASSUMPTIONS = " Without a rate limit, other assumptions about the disk can change a p99 "
+      + "severalfold.";
   private static final String LOAD_NOTE = "The saturation throughput is the offered rate of the latency phase over the "
       + "disk's utilisation. It holds at that phase's space amplification; with more space, a design can take more. ";
 
@@ -73,6 +82,9 @@ final class DiskLadderView {
   /// Runs of earlier releases did not measure that load.
   private static StudyView ofLoads(List<CellSummary> summaries, List<CellSummary> measured) {
     List<StudyView.Block> blocks = new ArrayList<>(curves(measured));
+    if (measured.stream().allMatch(each -> each.sweep().keySet().equals(Set.of(Goal.POINT)))) {
+      blocks.addFirst(new StudyView.Headline(List.of(LOAD, Metric.READ_P99)));
+    }
     blocks.add(new StudyView.MetricTable("Saturation throughput and tail latency", summaries, LOAD_COLUMNS));
     blocks.add(new StudyView.Labels("limited by", DiskLadderView::limitedBy));
     blocks.add(LadderView.steps(measured));
@@ -87,13 +99,15 @@ final class DiskLadderView {
     boolean isSwept = firstPoint.stream().map(CellSummary::sweep).distinct().count() > 1;
     List<CellSummary> stated = !isSwept ? firstPoint
         : firstPoint.stream().filter(each -> lowerLimit(each).isPresent() && shortfall(each).isEmpty()).toList();
-    String finding = (stated.isEmpty() ? "" : values(stated, LOAD, "saturation throughput in op/s"))
+    String finding = (stated.isEmpty() ? "" : values(stated, LOAD, "saturation throughput"))
+        + (isSwept ? "" : rateLimit(measured))
         + (stated.stream().anyMatch(each -> lowerLimit(each).isPresent() && shortfall(each).isEmpty())
             ? " A design that saturates before its disk cannot reach the value in the table." : "")
         + shortfalls(measured.stream().filter(each -> !stated.contains(each)).toList())
-        + LadderView.caveat(measured, "Measured at a short step, because the common one was too high",
+        + LadderView.caveat(measured, "Measured at a short step, because the rate for all designs was too high",
             each -> loadOf(each).filter(load -> !load.step().phase().name().equals(Phase.RUN)).isPresent())
-        + SlowReads.sentence(firstPoint) + scale(measured) + setUp(measured);
+        + SlowReads.sentence(firstPoint) + scale(measured) + setUp(measured)
+        + (measured.stream().anyMatch(each -> namedPoint(each).equals(DEFAULT)) ? ASSUMPTIONS : "");
     return new StudyView(LadderStudy.NAME, LadderView.TITLE,
         finding.isBlank() ? LOAD_NOTE.strip() : finding.strip(), true, blocks);
   }
@@ -153,7 +167,7 @@ final class DiskLadderView {
   private static List<StudyView.Block> blocksOfAllSteps(List<CellSummary> summaries, List<CellSummary> measured) {
     List<StudyView.Block> blocks = new ArrayList<>(curves(measured));
     blocks.add(LadderView.steps(measured));
-    blocks.add(new StudyView.MetricTable("Highest rate, and the common step", summaries, COLUMNS));
+    blocks.add(new StudyView.MetricTable("Highest rate, and the latency phase", summaries, COLUMNS));
     blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of("Offered rates", summaries,
         List.of(LadderStudy.RATE_AT_TARGET, LadderStudy.SUSTAINED_RATE, RateBounds.LOW, RateBounds.HIGH))));
     blocks.add(new StudyView.Note(LadderView.NOTE));
@@ -162,7 +176,7 @@ final class DiskLadderView {
 
   private static String rates(List<CellSummary> summaries) {
     String target = LadderView.ladders(summaries.getFirst()).findFirst().orElseThrow().target();
-    return values(summaries, Metric.stored(LadderStudy.MAX_RATE), "sustained op/s with a " + target) + limit(summaries);
+    return values(summaries, Metric.stored(LadderStudy.MAX_RATE), "highest rate with a " + target) + limit(summaries);
   }
 
   private static String limit(List<CellSummary> summaries) {
@@ -175,28 +189,61 @@ final class DiskLadderView {
   }
 
   private static String tails(List<CellSummary> summaries) {
-    return values(summaries, Metric.READ_P99, "read p99 in ms" + OfferedRate.range(summaries, Metric.READ_P99));
+    return values(summaries, Metric.READ_P99, "read p99" + OfferedRate.range(summaries, Metric.READ_P99));
   }
 
   private static String values(List<CellSummary> summaries, Metric metric, String title) {
     Map<String, List<String>> byPoint = new LinkedHashMap<>();
     for (CellSummary summary : summaries) {
-      String value = summary.estimate(metric)
-          .map(each -> each.median() == 0 ? "none" : Units.number(each.median())).orElse("unknown");
-      if (metric.equals(LOAD) && shortfall(summary).isPresent()) {
-        value = "none (" + shortfall(summary).orElseThrow() + ")";
-      } else if (metric.equals(LOAD) && lowerLimit(summary).isPresent()) {
-        value = "at least " + Units.number(lowerLimit(summary).orElseThrow())
-            + loadOf(summary).map(load -> " (" + load.limit().words() + ")").orElse("");
-      }
-      String asterisk = summary.doubts(metric).isEmpty() ? "" : "*";
       byPoint.computeIfAbsent(summary.pointName(), _ -> new ArrayList<>())
-          .add(Headlines.timed(summary.design()) + " "
-              + (summary.shown().hasBypassedDisk() ? LadderView.BYPASSED : value + asterisk));
+          .add(value(summary, metric) + " for " + Headlines.timed(summary.design()));
     }
-    String method = summaries.getFirst().shown().isSimulated() ? "Modelled " : "Emulated ";
+    String method = summaries.getFirst().shown().isSimulated() ? "The modelled " : "The emulated ";
     return byPoint.entrySet().stream()
-        .map(each -> (each.getKey() + ": ").replaceFirst("^: ", "") + String.join(", ", each.getValue()))
-        .collect(Collectors.joining("; ", method + title + ", ", "."));
+        .map(each -> RunFinding.list(each.getValue()) + pointSuffix(each.getKey(), byPoint.size()))
+        .collect(Collectors.joining("; ", method + title + " is ", "."));
+  }
+
+  private static String value(CellSummary summary, Metric metric) {
+    if (summary.shown().hasBypassedDisk()) {
+      return "unknown (" + LadderView.BYPASSED + ")";
+    }
+    String unit = (summary.doubts(metric).isEmpty() ? " " : "* ") + metric.unit();
+    if (metric.equals(LOAD) && shortfall(summary).isPresent()) {
+      return "none (" + shortfall(summary).orElseThrow() + ")";
+    }
+    if (metric.equals(LOAD) && lowerLimit(summary).isPresent()) {
+      return "at least " + Units.number(lowerLimit(summary).orElseThrow()) + unit
+          + loadOf(summary).map(load -> " (limited by " + load.limit().words() + ")").orElse("");
+    }
+    return summary.estimate(metric)
+        .map(each -> each.median() == 0 ? "none" : Units.number(each.median()) + unit).orElse("unknown");
+  }
+
+  private static String pointSuffix(String point, int pointCount) {
+    return point.isEmpty() || (point.equals(DEFAULT) && pointCount == 1) ? "" : " (" + point + ")";
+  }
+
+  /// What the rate limit does to the longest tail, on a line of its own; empty unless that design ran both ways.
+  private static String rateLimit(List<CellSummary> measured) {
+    List<CellSummary> withTail = measured.stream()
+        .filter(each -> each.estimate(Metric.READ_P99).isPresent() && !each.shown().hasBypassedDisk()).toList();
+    CellSummary plain = withTail.stream().filter(each -> namedPoint(each).equals(DEFAULT))
+        .max(Comparator.comparingDouble(DiskLadderView::tailMillis)).orElse(null);
+    if (plain == null) {
+      return "";
+    }
+    return withTail.stream()
+        .filter(each -> namedPoint(each).equals(LIMITED) && each.design().equals(plain.design()))
+        .filter(each -> observed(each, UNLIMITED) == 0)
+        .filter(each -> OfferedRate.common(List.of(plain, each), Phase.RUN).isPresent())
+        .map(limited -> "\nThe read p99 of %s%s is %s by default, and %s with a rate limit on background work."
+            .formatted(plain.design(), OfferedRate.suffix(List.of(plain), Metric.READ_P99),
+                value(plain, Metric.READ_P99), value(limited, Metric.READ_P99)))
+        .findFirst().orElse("");
+  }
+
+  private static double tailMillis(CellSummary summary) {
+    return summary.estimate(Metric.READ_P99).orElseThrow().median();
   }
 }

@@ -46,18 +46,19 @@ public final class LadderStudy implements Study {
   static final MetricSpec MAX_RATE = MetricSpec.of(
       "ladder.max-rate", "Rate within target", "op/s", Direction.HIGHER, MetricKind.TIMED);
   static final MetricSpec SPACE = MetricSpec.of(
-      "ladder.space", "Mean space", "×", Direction.LOWER, MetricKind.TIMED).inPhase(Phase.RUN);
+      "ladder.space", "Mean space amplification", "×", Direction.LOWER, MetricKind.TIMED).inPhase(Phase.RUN);
 
   static final MetricSpec DISK_LOAD = MetricSpec.of(
       LoadInterval.KEY, "Saturation throughput", "op/s", Direction.HIGHER, MetricKind.TIMED).inPhase(Phase.RUN);
   static final MetricSpec DISK_LOAD_SPACE = MetricSpec.of(
-      "ladder.disk-load-space", "Mean space", "×", Direction.LOWER, MetricKind.TIMED).inPhase(Phase.RUN);
+      "ladder.disk-load-space", "Mean space amplification", "×", Direction.LOWER, MetricKind.TIMED)
+      .inPhase(Phase.RUN);
 
   private static final double MAX_IN_FLIGHT = 65_536;
   private static final double MAX_IN_FLIGHT_BYTES = 64e6;
 
   private static final Key<String> TARGET = Key.text("ladder.target", "-",
-      "latency target such as 20ms; makes the open-loop phases a ladder that ends at overload; '-': no ladder");
+      "latency target such as 20ms; makes the open-loop phases a rate sweep that ends at overload; '-': no sweep");
   private static final Key<String> PERCENTILE = Key.choice("ladder.percentile", "p99", List.of("p50", "p99", "p99.9"),
       "percentile that must meet ladder.target, for every operation type").onlyIf(TARGET);
 
@@ -129,13 +130,14 @@ public final class LadderStudy implements Study {
       return;
     }
     TARGET.require(targetNanos(settings) > 0, settings, "must be " + Units.expected("ns"));
-    TARGET.require(!Share.of(settings).isPart(), settings, "several drivers cannot share a ladder; sweep run.rate instead");
+    TARGET.require(!Share.of(settings).isPart(), settings,
+        "several drivers cannot share a rate sweep; sweep run.rate instead");
     List<PhasePlan> steps = phases.stream().filter(phase -> !phase.isClosed(settings)).toList();
     TARGET.require(!steps.isEmpty(), settings, "the experiment has no open-loop phase; add one for each step");
     for (PhasePlan step : steps) {
       if (!CommonRate.applies(settings, step) && settings.doubleOf(step.name() + ".rate") == 0
           && !DiskLadder.hasProbe(settings)) {
-        throw new UserException("phase " + step.name() + " of the ladder would offer each design another rate; set "
+        throw new UserException("phase " + step.name() + " of the rate sweep would offer each design another rate; set "
             + step.name() + ".rate or " + step.name() + CommonRate.SHARE);
       }
     }

@@ -87,7 +87,7 @@ final class LadderView {
       }
     }
     return new StudyView.TextRows("Steps of the first repeat",
-        List.of("design", "op/s", "read p99, ms", "update p99, ms", "disk, %", "space", "largest compactions",
+        List.of("design", "op/s", "read p99, ms", "update p99, ms", "disk, %", "space amp.", "largest compactions",
             "result"), rows);
   }
 
@@ -160,7 +160,7 @@ final class LadderView {
     boolean isDisturbed = phases.values().stream().flatMap(name -> floor.warnings(name).stream())
         .anyMatch(mark -> mark.kind() == MarkKind.DISTURBED);
     if (!noop.isEmpty()) {
-      lines.add(new StudyView.Line("floor (no storage)" + (isDisturbed ? ", disturbed" : ""), "floor", noop));
+      lines.add(new StudyView.Line("no-op engine" + (isDisturbed ? ", disturbed" : ""), "floor", noop));
     }
     Ladder ladder = ladders(point.getFirst()).findFirst().orElseThrow();
     if (ladder.percentile() == chart.percentile && lines.stream().anyMatch(line -> !line.points().isEmpty())) {

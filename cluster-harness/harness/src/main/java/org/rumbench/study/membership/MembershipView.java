@@ -93,7 +93,8 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
       return low + unit;
     }
     return hasNames
-        ? low + unit + " (" + names.get(names.firstKey()) + ") to " + high + unit + " (" + names.get(names.lastKey()) + ")"
+        ? "between %s%s for %s and %s%s for %s"
+            .formatted(low, unit, names.get(names.firstKey()), high, unit, names.get(names.lastKey()))
         : low + " to " + high + unit;
   }
 

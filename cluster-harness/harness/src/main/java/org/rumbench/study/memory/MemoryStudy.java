@@ -40,7 +40,8 @@ public final class MemoryStudy implements Study {
   static final MetricSpec BUDGET = count("budget", "Budget per node", "MiB", Direction.NONE);
   static final MetricSpec DATA_RATIO = count("data-ratio", "Live data / budget", "", Direction.NONE);
   static final MetricSpec PEAK = count("peak", "Peak memory per node", "MiB", Direction.NONE).ofWorstRepeat();
-  static final MetricSpec EXCESS = count("over-budget", "Over budget by", "MiB", Direction.ZERO).ofWorstRepeat();
+  static final MetricSpec EXCESS =
+      count("over-budget", "Excess over the memory budget", "MiB", Direction.ZERO).ofWorstRepeat();
   static final MetricSpec MEMTABLES = count("memtables", "Write buffers", "MiB", Direction.NONE);
   static final MetricSpec INDEXES = count("indexes", "Indexes and filters", "MiB", Direction.NONE);
   static final MetricSpec KEY_DIRECTORY = count("key-directory", "Key directory", "MiB", Direction.NONE);

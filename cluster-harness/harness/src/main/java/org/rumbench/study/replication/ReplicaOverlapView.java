@@ -27,6 +27,7 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
   private static final String ASK_ALL = "ask-all";
   private static final String JITTER = "jitter";
   private static final String JITTER_ASK_ALL = "jitter-ask-all";
+  private static final String NO_DESIGN = "no design";
   private static final Metric OVERLAP = Metric.stored(ReplicationStudy.OVERLAP);
   private static final StudyView.Tile NO_VALUE = new StudyView.Tile("", "–", "no value");
 
@@ -109,10 +110,12 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
     String tail = (summaries.getFirst().shown().isSimulated() ? "modelled " : "") + "read p99";
     String plain = gainers(ASK_ALL, QUORUM);
     String jittered = gainers(JITTER_ASK_ALL, JITTER);
-    return "On %s, the background work of two replicas overlaps %s of the time, and %s with jitter; "
+    return "On the device %s, the background work of two replicas overlaps %s of the time, and %s with jitter; "
         .formatted(device, overlapRange(QUORUM), overlapRange(JITTER))
-        + "asking all lowers the %s of %s, ".formatted(tail, plain)
-        + (plain.equals(jittered) ? "with or without jitter." : "and with jitter that of " + jittered + ".");
+        + (plain.equals(NO_DESIGN)
+            ? "asking all replicas lowers no design's %s significantly, ".formatted(tail)
+            : "asking all replicas lowers the %s of %s, ".formatted(tail, plain))
+        + (plain.equals(jittered) ? "with or without jitter." : "and with jitter it lowers that of " + jittered + ".");
   }
 
   private String overlapRange(String point) {
@@ -130,6 +133,6 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
     if (names.size() > 1 && names.equals(designs())) {
       return "every design";
     }
-    return names.isEmpty() ? "no design" : String.join(", ", names);
+    return names.isEmpty() ? NO_DESIGN : String.join(", ", names);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.RunFinding;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
@@ -26,7 +27,7 @@ public final class SlowReads {
     Map<LatencyCause, List<String>> names = new LinkedHashMap<>();
     Comparator<CellSummary> byTail = Comparator.comparingDouble(each -> -Metric.READ_P99.of(each.shown()).orElse(0));
     summaries.stream().sorted(byTail).forEach(summary -> largestCause(summary.shown())
-        .ifPresent(cause -> names.computeIfAbsent(cause, _ -> new ArrayList<>()).add(summary.name())));
+        .ifPresent(cause -> names.computeIfAbsent(cause, _ -> new ArrayList<>()).add(name(summary, summaries))));
     List<Map.Entry<LatencyCause, List<String>>> groups = List.copyOf(names.entrySet());
     boolean isComplete = names.values().stream().mapToInt(List::size).sum() == summaries.size();
     List<String> clauses = new ArrayList<>();
@@ -34,14 +35,17 @@ public final class SlowReads {
       String title = group.getKey() == LatencyCause.UNATTRIBUTED
           ? "steps that are not traced"
           : SlowRequestStudy.metric(group.getKey()).title();
-      boolean isRest = isComplete && clauses.size() == groups.size() - 1;
-      String rest = clauses.isEmpty() ? "" : " for the others";
-      clauses.add((title.startsWith("behind") ? title : "in " + title)
-          + (isRest ? rest : " for " + String.join(", ", group.getValue())));
+      boolean isOfAll = isComplete && groups.size() == 1;
+      clauses.add((title.startsWith("behind") ? title : "in " + title.replaceFirst("^network", "the network"))
+          + (isOfAll ? "" : " for " + RunFinding.list(group.getValue())));
     }
     return clauses.isEmpty()
         ? ""
-        : " At the common step, the slowest 1 % of reads waited longest " + String.join("; ", clauses) + ".";
+        : " The slowest 1 % of reads lost the most time " + String.join("; ", clauses) + ".";
+  }
+
+  private static String name(CellSummary summary, List<CellSummary> all) {
+    return all.stream().allMatch(each -> each.sweep().equals(summary.sweep())) ? summary.design() : summary.name();
   }
 
   private static Optional<LatencyCause> largestCause(Cell cell) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Turns;
@@ -52,7 +53,7 @@ final class StallTable {
     // Only in turns does the floor share the time of the designs.
     Objects.requireNonNullElse(floor.phases(), List.<Phase>of()).stream()
         .filter(phase -> phase.turns() != null)
-        .forEach(phase -> addTrack("floor", 1, phase, null));
+        .forEach(phase -> addTrack(AnswerTable.FLOOR_NAME, 1, phase, null));
   }
 
   private void addTrack(String name, int repeat, Phase phase, @Nullable Cell cell) {
@@ -164,7 +165,7 @@ final class StallTable {
 
   private static void addEvents(Track track, List<Row> rows) {
     if (track.cell == null) {
-      rows.add(eventRow(track, track.phase.durationSeconds(), track.name, "harness: the floor's phase ends"));
+      rows.add(eventRow(track, track.phase.durationSeconds(), track.name, "harness: the no-op engine's phase ends"));
       return;
     }
     for (Event event : track.cell.events()) {

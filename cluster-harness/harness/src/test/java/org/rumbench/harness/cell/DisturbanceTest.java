@@ -165,6 +165,6 @@ class DisturbanceTest {
     assertThat(Disturbance.marks(late, true, 0)).singleElement().satisfies(mark ->
         assertThat(mark.reason()).contains("up to 30 ms late"));
     assertThat(Disturbance.marks(late, true, 400)).as("as many in flight as may be").isEmpty();
-    assertThat(Disturbance.marks(late, false, 0)).as("a bare engine runs on the driver's thread").isEmpty();
+    assertThat(Disturbance.marks(late, false, 0)).as("a single engine runs on the driver's thread").isEmpty();
   }
 }

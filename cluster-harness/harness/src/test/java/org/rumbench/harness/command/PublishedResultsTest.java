@@ -116,10 +116,12 @@ class PublishedResultsTest {
   }
 
   @Test
-  void thePageOfResultsNamesEveryRunAndShowsOnlyTheirCharts() throws IOException {
+  void thePagesNameEveryRunAndShowOnlyTheirCharts() throws IOException {
     String page = Files.readString(DOCS.resolve("results.md"));
+    String list = Files.readString(HOME.published().resolve("README.md"));
 
-    assertThat(matches("(?m)^\\| `published/(\\S+)` ", page)).containsAll(RUNS.keySet());
+    assertThat(matches("(?m)^\\| `published/(\\S+)` ", list)).containsExactlyInAnyOrderElementsOf(RUNS.keySet());
+    assertThat(matches("`published/(\\S+)`", page)).containsAll(RUNS.keySet());
     assertThat(matches(CHART.pattern(), page)).hasSameSizeAs(matches("(!\\[)", page));
   }
 
@@ -142,17 +144,24 @@ class PublishedResultsTest {
   @Test
   void theFirstScreensSayWhatIsDecided() {
     assertThat(shown("engines-vs-rocksdb/throughput").replace('\n', ' '))
-        .startsWith("Against rocksdb-leveled (Java binding), the throughput of leveled, including any drain, is high");
+        .startsWith("Against rocksdb-leveled (Java binding), the throughput of leveled, including pending compaction,");
     assertThat(shown("sibling-writes").replace('\n', ' '))
-        .containsPattern("with last-write-wins, best first: bitcask .+?; with siblings: no");
+        .containsPattern("with last-write-wins, best first: bitcask .+?; with siblings it shows no");
     assertThat(shown("quorum-tail").replace('\n', ' '))
-        .contains("and with jitter that of every design", "read p99 of no design, with or without jitter");
-    assertThat(shown("design-map").replace('\n', ' ')).contains("Over budget by: 3.17 to 3.61 MiB in 12 of ");
+        .contains("with jitter it lowers that of every design", "significantly, with or without jitter");
+    assertThat(shown("design-map").replace('\n', ' ')).contains("the excess memory is 3.17 to 3.61 MiB in 12 of ");
     assertThat(shown("superseded/reproduce").replace('\n', ' ')).doesNotContain("T = 4 over T = 2 (leveled");
     assertThat(shown("superseded/reproduce-seed-7").replace('\n', ' '))
         .contains("T = 4 over T = 2 (leveled: 0.993 against >= 1.00)");
     assertThat(GoalTable.render(requireNonNull(SUPERSEDED.get("superseded/engines-vs-rocksdb")).record()).lines())
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
+  }
+
+  @Test
+  void theAnswerOfTailLatencyHasTheLongestTailAndWhatItWaitsFor() {
+    assertThat(shown("tail-latency").replace('\n', ' '))
+        .containsPattern("read p99 of leveled at 1,300 op/s is \\d\\d\\.\\d ms by default, and 1\\.\\d+ ms with a")
+        .contains("lost the most time behind flush I/O for leveled and size-tiered;");
   }
 
   @ParameterizedTest
@@ -207,11 +216,11 @@ class PublishedResultsTest {
     });
   }
 
-  /// The quickstart supports no claim: it is sample output, which keeps its marks.
+  /// The quickstart is sample output, which keeps its marks, and a queue has no steady state.
   @Test
   void noHeadlineQuotesAValueWithAWarning() {
     Map<String, StoredRun> claiming = new TreeMap<>(RUNS);
-    claiming.remove("quickstart");
+    claiming.keySet().removeAll(List.of("quickstart", "queue"));
     claiming.forEach((name, run) -> {
       String answer = RunAnswer.of(run.record(), Studies.views(run)).sentence();
       List<String> finding = WhatIf.of(run.record()).map(WhatIf::finding).orElse(List.of());
@@ -274,7 +283,7 @@ class PublishedResultsTest {
     assertThat(matches("(<figure>)", index))
         .hasSameSizeAs(matches("\\(charts/([^.]+)", markdown).stream().filter(runs::containsKey).toList());
     assertThat(matches("(<a href=\"[^\"]*)(?<!report)\\.html[#\"]", index.replaceFirst("<nav .*</nav>", "")))
-        .hasSameSizeAs(matches("(\\.md)[#)]", markdown));
+        .hasSameSizeAs(matches("\\((?!\\.\\./)[^()]*(\\.md)[#)]", markdown));
     assertThat(matches("<td align=\"right\">(.{30,})</td>", index)).as("prose in cells that do not wrap").isEmpty();
     SiteLinks.assertResolve(site.resolve("index.html"));
     for (String page : List.of("index", "manual", "internals/method", runs.firstEntry().getKey() + "/report")) {
@@ -300,7 +309,7 @@ class PublishedResultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"docs/results.md", "README.md"})
+  @ValueSource(strings = {"docs/results.md", "README.md", "results/published/README.md"})
   void numbersComeFromTheRuns(String name) throws IOException {
     Path page = CHECKOUT.resolve(name);
     String text = Files.readString(page);
@@ -352,7 +361,9 @@ class PublishedResultsTest {
   @ParameterizedTest
   @ValueSource(strings = {"docs/results.md", "docs/getting-started.md", "README.md"})
   void everyChartComesFromItsRun(String page) throws IOException {
-    List<MatchResult> charts = CHART.matcher(Files.readString(CHECKOUT.resolve(page))).results().toList();
+    String text = Files.readString(CHECKOUT.resolve(page));
+    List<MatchResult> charts = CHART.matcher(text).results().toList();
+    assertThat(matches("\\n\\n(\\*\\*.+?\\*\\*) (?:.+\\n)+\\n!\\[", text)).as("captions").hasSameSizeAs(charts);
     assertThat(charts.stream().map(chart -> chart.group(2))).isNotEmpty().isSubsetOf(RUNS.keySet());
     for (MatchResult chart : charts) {
       StoredRun run = requireNonNull(RUNS.get(chart.group(2)));
@@ -362,6 +373,7 @@ class PublishedResultsTest {
         FIGURES.put(chart.group(2), figures);
       }
       assertThat(figures.keySet()).contains(chart.group(3));
+      assertThat(figures.get(chart.group(3))).as("labels of %s", chart.group(1)).doesNotContain("…");
       assertGenerated(DOCS.resolve("charts").resolve(chart.group(1)), requireNonNull(figures.get(chart.group(3))));
     }
   }

@@ -27,12 +27,15 @@ import org.rumbench.result.StoredRun;
 ///
 /// - `POINT METRIC DESIGN` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two.
 /// - `row POINT METRIC` is a table cell for each of the four main designs; `rough` has two digits, not three.
+/// - `least METRIC DESIGN` and `most METRIC DESIGN` span the points without a rate limit, with two digits.
+/// - `transient POINT METRIC DESIGN` is a median with two digits, which need not be from a steady state.
+/// - `paper NUMBER` is a number from the paper that the run repeats.
 /// - `throughput METRIC POINT` is that of `leveled`, and its ratios to RocksDB's binding and to `db_bench`.
 /// - `checks KIND` counts the checks of a [SourceKind]: passed, missed and with a warning.
 /// - `rate POINT` is the rate that every design is offered in the phase `run`.
 /// - `data` is the size of the data, with its unit.
-/// - `setup` is whether the run is measured or simulated, and its commit.
-/// - `machine` is the machine. All measured runs must share it, and all runs must have one repeat.
+/// - `setup` is whether the run is simulated, or else on which CPU it was measured, and its commit.
+/// - `machine` is the rest of the machine. All measured runs must share it, and all must have one repeat.
 ///
 /// A warning that affects a number is added to `falseClaims`. [QuotedRun] says how points and variants are named.
 record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String> falseClaims) {
@@ -47,6 +50,10 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     return switch (words[0]) {
       case "row" -> row(words[1], quoted.metric(words[2]), 3);
       case "rough" -> row(words[1], quoted.metric(words[2]), 2);
+      case "least" -> rounded(unlimited(quoted.metric(words[1]), words[2]).getMin(), 2);
+      case "most" -> rounded(unlimited(quoted.metric(words[1]), words[2]).getMax(), 2);
+      case "transient" -> rounded(transientMedian(quoted.metric(words[2]), quoted.summary(words[1], words[3])), 2);
+      case "paper" -> words[1];
       case "throughput" -> throughput(quoted.metric(words[1]), words[2]);
       case "checks" -> checks(SourceKind.valueOf(words[1]));
       case "rate" -> rate(words[1]);
@@ -70,6 +77,17 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     String name = metric.key() + " of " + summary.name() + " in " + run().id();
     summary.doubts(metric).forEach(warning -> falseClaims.add(name + " has the warning " + warning));
     return summary.estimate(metric).orElseThrow(() -> new AssertionError("no " + name)).median();
+  }
+
+  private DoubleSummaryStatistics unlimited(Metric metric, String design) {
+    return quoted.summaries().stream()
+        .filter(each -> each.design().equals(design) && !each.sweep().containsValue("limited"))
+        .mapToDouble(each -> median(metric, each)).summaryStatistics();
+  }
+
+  private static double transientMedian(Metric metric, CellSummary summary) {
+    assertThat(summary.doubts(metric)).as("warnings of %s", summary.name()).isSubsetOf(MarkKind.UNSETTLED);
+    return summary.estimate(metric).orElseThrow().median();
   }
 
   private String throughput(Metric metric, String point) {
@@ -122,7 +140,8 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
   }
 
   private String setup() {
-    String kind = isSimulated(run()) ? "simulated" : "measured";
+    String cpu = run().provenance().cpu().replaceAll("\\(R\\)| Processor", "");
+    String kind = isSimulated(run()) ? "simulated" : "measured on " + cpu;
     return cells(Stream.of(kind, "%.8s".formatted(run().provenance().commit())));
   }
 
@@ -142,7 +161,7 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
   }
 
   private static String machineOf(Provenance source) {
-    return String.format(Locale.ROOT, "%d cores (%s), %.0f GiB and JDK %s", source.cores(), source.cpu(),
+    return String.format(Locale.ROOT, "%d cores, %.0f GiB and JDK %s", source.cores(),
         source.memoryBytes() / (double) (1 << 30), source.javaVersion().replaceFirst("\\+.*", ""));
   }
 

@@ -84,7 +84,7 @@ class SweepAnswerTest {
         + " --sweep engine.*.blockBytes=4k,64k");
 
     assertThat(answer.sentence()).containsPattern("^With block bytes 4k and 64k, modelled saturation throughput "
-        + "falls with default \\([^)]+\\) and with rate-limited \\(");
+        + "falls by default \\([^)]+\\) and with a rate limit \\(");
   }
 
   @Test

@@ -74,6 +74,6 @@ class PhaseWorkTest {
         "bitcask[-3]", "leveled[-1]", "bitcask[-1]", "leveled[0]", "bitcask[0]", "time-window[0]");
     assertThat(plan.cells().getFirst().configuration().text("engine.bitcask.mergeDeadFraction")).isEqualTo("0.1");
     assertThat(plan.notices()).isEmpty();
-    plans.assertRefused(yaml + "}", "the steps of leveled are -2 to 2", "space.step=-3");
+    plans.assertRefused(yaml + "}", "the presets of leveled are -2 to 2", "space.step=-3");
   }
 }

@@ -24,7 +24,7 @@ class FirstScreenTextTest {
     assertThat(screen.split("\n\n(?=Simulated on )", -1)).hasSize(2).allSatisfy(part -> assertThat(part.lines())
         .hasSizeLessThanOrEqualTo(30 - CLOSING_LINES).allMatch(line -> line.length() <= 100));
     assertThat(screen).containsSubsequence("amplification", "throughput", "update p99", "read p99")
-        .containsPattern("\nleveled .*\nsize-tiered .*\nbitcask .*\nwisckey .*\nfloor ")
+        .containsPattern("\nleveled .*\nsize-tiered .*\nbitcask .*\nwisckey .*\nno-op engine ")
         .contains("20 MB").doesNotContain(" / ", "MiB", "cell", "point")
         .doesNotContain("harness", "memory per", "x to ", "add --", "Not comparable");
     assertThat(RunText.render(run)).contains("+/-", "bitcask / leveled", "Data: 20 MB", "The harness takes");

@@ -131,6 +131,6 @@ class RunProgressTest {
     progress.onFigures(LiveFigures.begin("load"));
     pass(500);
     progress.onFigures(LiveFigures.begin("drain"));
-    assertThat(progress.line()).as("4 + 2 * 116 s").isEqualTo("[floor]  drain  about 4 min left");
+    assertThat(progress.line()).as("4 + 2 * 116 s").isEqualTo("[no-op engine]  drain  about 4 min left");
   }
 }

@@ -98,9 +98,9 @@ class FrontierStudyTest {
     StudyView.Grid grid = run.blocks(StudyView.Grid.class).getFirst();
     assertThat(run.stored().record().cells()).hasSize(6);
     assertThat(grid.columns()).containsExactly("small", "large");
-    assertThat(grid.rows()).hasSize(4).allMatch(row -> row.name().startsWith("mean space up to "));
+    assertThat(grid.rows()).hasSize(4).allMatch(row -> row.name().startsWith("mean space amplification up to "));
     assertThat(grid.rows().getFirst().tiles()).allMatch(tile -> tile.text().equals("none fits"));
-    assertThat(grid.rows().getLast().tiles().getLast().words()).matches("bitcask \\([\\d.]+; only fit\\)");
+    assertThat(grid.rows().getLast().tiles().getLast().words()).matches("bitcask \\([\\d.]+; no other fits\\)");
     assertThat(run.stored().directory().resolve("report.html")).content().contains("class=\"tile ", "none fits in 4");
   }
 

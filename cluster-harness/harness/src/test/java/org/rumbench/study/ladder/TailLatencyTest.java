@@ -153,12 +153,13 @@ class TailLatencyTest {
 
     assertThat(utilisation(run, "run")).isBetween(0.5, 0.8);
     assertThat(utilisation(run, "own90")).isBetween(0.83, 0.97);
-    assertThat(answer.chart()).isInstanceOfSatisfying(StudyView.Curves.class, chart -> {
+    assertThat(answer.metrics()).map(Metric::key).containsExactly("ladder.disk-load", "read-p99");
+    assertThat(Studies.views(run).getFirst().blocks().get(1)).isInstanceOfSatisfying(StudyView.Curves.class, chart -> {
       assertThat(chart.title()).isEqualTo("Read response p99 (modelled)");
       assertThat(chart.lines()).map(StudyView.Line::name).containsExactly("bitcask (default)", "target, 20 ms");
       assertThat(chart.xTicks().keySet()).allMatch(tick -> tick % 500 == 0);
     });
-    assertThat(answer.details()).contains("reads waited longest", "scale model");
+    assertThat(answer.details()).contains("reads lost the most time", "scale model");
     assertThat(answer.table().columns()).map(column -> column.metric().key())
         .startsWith("ladder.disk-load", "ladder.disk-load-space", "read-p99");
     assertThat(answer.table().rows().getFirst().entries().getFirst().estimate().hasEnds()).isTrue();
@@ -172,7 +173,7 @@ class TailLatencyTest {
         + "workload.ycsb.readproportion=0 workload.ycsb.updateproportion=1 ladder.steps=common "
         + "gauge.seconds=1 run.seconds=1");
 
-    assertThat(answer(run).sentence()).containsPattern("leveled at least [0-9,]+ \\(CPU\\)");
+    assertThat(answer(run).sentence()).containsPattern("at least [0-9,]+ op/s \\(limited by CPU\\) for leveled");
     assertThat(answer(run).table().rows()).hasSize(2).allSatisfy(row -> {
       assertThat(row.label()).isEqualTo("CPU");
       assertThat(row.entries().getFirst().verdicts()).isNotEmpty().noneMatch(PairVerdict::isCompared);

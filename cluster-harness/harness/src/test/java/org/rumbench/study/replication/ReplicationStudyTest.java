@@ -44,8 +44,9 @@ class ReplicationStudyTest {
     BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "engines=leveled,bitcask",
         "memory.budgetMiB=1", "workload.overwrites=1", "run.seconds=6");
 
-    assertThat(run.view().finding()).startsWith("On single-queue, the background work of two replicas overlaps ")
-        .contains(" On nvme, ");
+    assertThat(run.view().finding())
+        .startsWith("On the device single-queue, the background work of two replicas overlaps ")
+        .contains(" On the device nvme, ");
     assertThat(run.blocks(StudyView.Grid.class).getFirst().rows()).hasSize(8)
         .allSatisfy(row -> assertThat(row.tiles()).hasSize(2).noneMatch(tile -> tile.text().equals("–")));
   }

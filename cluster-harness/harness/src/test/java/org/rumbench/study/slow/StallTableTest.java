@@ -47,7 +47,7 @@ class StallTableTest {
         "1.00 s|leveled|3|60|write stall (90 %)",
         "2.00 s|all|||dropped until 2.50 s: the machine was disturbed",
         "3.00 s|bitcask|3|20|write stall (90 %)",
-        "4.00 s|floor|||harness: the floor's phase ends",
+        "4.00 s|no-op engine|||harness: the no-op engine's phase ends",
         "5.00 s|all|||dropped until 5.25 s: the machine was disturbed",
         "6.00 s|leveled|3|12|write stall (90 %)");
     assertThat(note(blocks)).contains("All stalls are listed.", "only designs that took turns in one group share them");

@@ -61,7 +61,7 @@ class RocksdbSweepTest {
 
     RunAnswer answer = RunAnswer.of(RunStore.load(out).record(), List.of());
     assertThat(answer.sentence()).startsWith("From block_size=1k to block_size=256k, ")
-        .containsPattern("(rise|fall)s?[^;]* for rocksdb-leveled \\([0-9,.*]+ and ");
+        .containsPattern("(rise|fall)s?[^;]* for rocksdb-leveled \\(from [0-9,.*]+ to ");
     assertThat(answer.table().isOfBaselines()).isTrue();
   }
 }
