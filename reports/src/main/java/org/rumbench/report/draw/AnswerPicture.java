@@ -11,6 +11,7 @@ public record AnswerPicture(String label, List<Card> cards) {
   private static final double LEAST_CARD = 250;
   private static final double GAP = 14;
   private static final double HEAD = 46;
+  private static final double UNIT_LINE = 13;
   private static final double PAD = 12;
   private static final double TITLE_SCALE = 1.15;
 
@@ -29,6 +30,11 @@ public record AnswerPicture(String label, List<Card> cards) {
 
     /// Room that it needs below both.
     double height();
+
+    /// The same at a width.
+    default double height(double width) {
+      return height();
+    }
 
     /// Draws it into that room or a higher one.
     Svg draw(double width, double height);
@@ -60,19 +66,23 @@ public record AnswerPicture(String label, List<Card> cards) {
     double cardWidth = (width - GAP * (columns - 1)) / columns;
     double[] rooms = new double[rows];
     for (int i = 0; i < cards.size(); i++) {
-      rooms[i / columns] = Math.max(rooms[i / columns], cards.get(i).height());
+      rooms[i / columns] = Math.max(rooms[i / columns], cards.get(i).height(cardWidth - 2 * PAD));
     }
-    Svg svg = new Svg(width, Arrays.stream(rooms).map(room -> HEAD + room + PAD + GAP).sum() - GAP + 1, label);
+    List<List<String>> units = cards.stream().map(card -> Text.lines(card.unit(), cardWidth - PAD)).toList();
+    double head = HEAD + UNIT_LINE * (units.stream().mapToInt(List::size).max().orElse(1) - 1);
+    Svg svg = new Svg(width, Arrays.stream(rooms).map(room -> head + room + PAD + GAP).sum() - GAP + 1, label);
     double y = 0;
     for (int i = 0; i < cards.size(); i++) {
       Card card = cards.get(i);
       double x = i % columns * (cardWidth + GAP);
       double room = rooms[i / columns];
-      double cardHeight = HEAD + room + PAD;
+      double cardHeight = head + room + PAD;
       svg.rectangle("card", x, y, cardWidth, cardHeight, "")
-          .label("title", x + PAD, y + 20, "start", Text.fitted(card.title(), (cardWidth - PAD) / TITLE_SCALE))
-          .label("unit", x + PAD, y + 36, "start", Text.fitted(card.unit(), (cardWidth - PAD) * 1.2))
-          .with(x + PAD, y + HEAD, card.draw(cardWidth - 2 * PAD, room));
+          .label("title", x + PAD, y + 20, "start", Text.fitted(card.title(), (cardWidth - PAD) / TITLE_SCALE));
+      for (int line = 0; line < units.get(i).size(); line++) {
+        svg.label("unit", x + PAD, y + 36 + UNIT_LINE * line, "start", units.get(i).get(line));
+      }
+      svg.with(x + PAD, y + head, card.draw(cardWidth - 2 * PAD, room));
       y += (i + 1) % columns == 0 ? cardHeight + GAP : 0;
     }
     return svg;

@@ -18,6 +18,9 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
   /// Style of a value with a warning.
   public static final String DOUBTFUL = "doubtful";
   private static final double VALUE = 52;
+  private static final double MAX_NAME_FRACTION = 0.55;
+  /// The padding on both sides.
+  private static final double FRAME = 24;
   /// A bar with a warning is cut at this multiple of the longest one without.
   private static final double MAX_DOUBTFUL_LENGTH = 1.5;
 
@@ -41,6 +44,11 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
     Stream<PlottedValue> plotted(String series, String point) {
       return Double.isNaN(value) ? Stream.empty() : Stream.of(new PlottedValue(series, point, value, low, high));
     }
+  }
+
+  @Override
+  public double leastWidth() {
+    return nameWidth / MAX_NAME_FRACTION + FRAME;
   }
 
   @Override
@@ -79,7 +87,7 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
       double values = bars.stream().mapToDouble(bar -> 1.08 * Text.width(bar.text) + 4).reduce(VALUE, Math::max);
       double longest = longest(bars.stream());
       double sound = longest(bars.stream().filter(Bar::isSoundDesign));
-      return new Room(width, Math.min(nameWidth, 0.55 * width), values,
+      return new Room(width, Math.min(nameWidth, MAX_NAME_FRACTION * width), values,
           sound > 0 ? Math.min(longest, MAX_DOUBTFUL_LENGTH * sound) : longest);
     }
 

@@ -12,7 +12,10 @@ import java.util.stream.IntStream;
 public record GridCard(String title, String unit, List<String> columns, List<Row> rows) implements AnswerPicture.Card {
   private static final double ROW = 45;
   private static final double LINE = 12;
-  private static final double MIN_COLUMN = 58;
+  private static final double NAME_LINE = 16;
+  private static final int MAX_NAME_LINES = 3;
+  /// It holds the word "compared".
+  private static final double MIN_COLUMN = 62;
   private static final double MIN_NAMES = 62;
   /// The small letters of headings and reasons, against those that [Text#width] assumes.
   private static final double SMALL_SCALE = 0.92;
@@ -56,16 +59,58 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
   }
 
   @Override
+  public double height(double width) {
+    return isStacked(width) ? bands(width).size() * (height() + NAME_LINE * rows.size()) : height();
+  }
+
+  @Override
   public Svg draw(double width, double height) {
     Svg svg = new Svg(width, height, title);
-    double names = Math.min(Math.min(names(), 0.4 * width), Math.max(MIN_NAMES, width - MIN_COLUMN * columns.size()));
+    List<GridCard> bands = isStacked(width) ? bands(width) : List.of(this);
+    for (int i = 0; i < bands.size(); i++) {
+      bands.get(i).draw(svg, i * height(width) / bands.size(), isStacked(width));
+    }
+    return svg;
+  }
+
+  private double namesBeside(double width) {
+    return Math.min(Math.min(names(), 0.4 * width), Math.max(MIN_NAMES, width - MIN_COLUMN * columns.size()));
+  }
+
+  /// Whether the rows have their names above them, because a word would not fit otherwise.
+  private boolean isStacked(double width) {
+    double names = namesBeside(width);
+    return width - names < MIN_COLUMN * columns.size() - 1
+        || rows.stream().map(row -> Text.lines(row.name, names / SMALL_SCALE)).anyMatch(lines ->
+            lines.size() > MAX_NAME_LINES || lines.stream().anyMatch(line -> Text.width(line) > names / SMALL_SCALE));
+  }
+
+  /// This grid in parts whose columns fit beside each other.
+  private List<GridCard> bands(double width) {
+    int count = Math.ceilDiv(columns.size(), Math.max(1, (int) (width / MIN_COLUMN)));
+    return IntStream.range(0, count).mapToObj(band -> {
+      int from = band * columns.size() / count;
+      int to = (band + 1) * columns.size() / count;
+      return new GridCard(title, unit, columns.subList(from, to),
+          rows.stream().map(row -> new Row(row.name, row.entries.subList(from, to))).toList());
+    }).toList();
+  }
+
+  private void draw(Svg svg, double head, boolean isStacked) {
+    double width = svg.width();
+    double names = isStacked ? 0 : namesBeside(width);
     double step = (width - names) / columns.size();
     for (int column = 0; column < columns.size(); column++) {
-      drawSmall(svg, "unit", names + (column + 0.5) * step, 0, step, columns.get(column));
+      drawSmall(svg, "unit", names + (column + 0.5) * step, head, step, columns.get(column));
     }
-    double top = ROW;
+    double top = head + ROW;
     for (Row row : rows) {
-      drawName(svg, row.name, top, names);
+      if (isStacked) {
+        svg.label("unit entry", 0, top + LINE, "start", Text.fitted(row.name, width / SMALL_SCALE));
+        top += NAME_LINE;
+      } else {
+        drawName(svg, row.name, top, names);
+      }
       if (hasOneReason(row)) {
         svg.rectangle("shade", names + 1, top, width - names - 2, ROW - 2, "");
         drawSmall(svg, "unit", (names + width) / 2, top, width - names, row.entries.getFirst().text);
@@ -74,7 +119,6 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
       }
       top += ROW;
     }
-    return svg;
   }
 
   /// A name that is too long takes up to three lines of small letters.
@@ -83,11 +127,9 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
       svg.label("name", 0, top + 26, "start", name);
       return;
     }
-    double room = width / SMALL_SCALE;
-    List<String> lines = Text.lines(name, room);
-    for (int line = 0; line < Math.min(3, lines.size()); line++) {
-      String text = line < 2 ? lines.get(line) : String.join(" ", lines.subList(line, lines.size()));
-      svg.label("unit entry", 0, top + 14 + LINE * line, "start", Text.fitted(text, room));
+    List<String> lines = Text.lines(name, width / SMALL_SCALE);
+    for (int line = 0; line < lines.size(); line++) {
+      svg.label("unit entry", 0, top + 14 + LINE * line, "start", lines.get(line));
     }
   }
 
@@ -130,7 +172,7 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
 
   @Override
   public Svg drawForPrint(double width) {
-    return Legend.above(draw(width, height() + 2), List.of(new Figures.Key(Legend.NOTE, heading())));
+    return Legend.above(draw(width, height(width) + 2), List.of(new Figures.Key(Legend.NOTE, heading())));
   }
 
   @Override

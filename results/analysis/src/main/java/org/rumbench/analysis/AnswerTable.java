@@ -37,7 +37,7 @@ public record AnswerTable(
   private static final int MAX_COLUMNS = 8;
   private static final Map<Metric, String> UNITS = Map.of(Metric.ENGINE_WRITE, "per client byte",
       Metric.FILE_READS, "file reads per get", Metric.REQUEST_FILE_READS, "per get or scan",
-      Metric.SCAN_FILE_READS, "file reads per scan", Metric.ENGINE_SPACE_MEAN, "per live byte");
+      Metric.SCAN_FILE_READS, "file reads per scan");
   private static final Entry ABSENT = Entry.alone(Double.NaN, false);
 
   /// A metric with its heading.
@@ -166,7 +166,8 @@ public record AnswerTable(
   /// The heading of a metric.
   public static Column column(Metric metric) {
     String name = Headlines.noun(metric).replace(" latency ", " ").replace("mean space", "space");
-    return new Column(metric, name, UNITS.getOrDefault(metric, metric.unit()));
+    String unit = name.equals("space amplification") ? "per live byte" : metric.unit();
+    return new Column(metric, name, UNITS.getOrDefault(metric, unit));
   }
 
   private static Entry entry(Rivals rivals, CellSummary summary, Metric metric) {
@@ -203,6 +204,9 @@ public record AnswerTable(
     if (metrics.stream().filter(metric -> metric.family() == MetricFamily.LADDER_RATE)
         .anyMatch(metric -> CellSummary.of(run).stream().anyMatch(each -> RateBounds.of(metric, each).isPresent()))) {
       notes.add(RateBounds.NOTE);
+    }
+    if (metrics.stream().anyMatch(metric -> metric.key().equals(LoadInterval.KEY))) {
+      notes.add("The saturation throughput is the request rate that would keep the disk fully busy.");
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
       notes.add(Footprint.CACHED);

@@ -153,7 +153,7 @@ public final class Metric {
       cell -> reads(cell, ReadAmplification::sourcesPerRead));
   /// Blocks touched by a point read of an engine, cached ones included.
   public static final Metric READ_BLOCKS = core("read-blocks", MetricFamily.LOOKUPS,
-      "Read amplification, engine: blocks per read", "per read", LOWER, COUNT,
+      "Read amplification in blocks", "per read", LOWER, COUNT,
       cell -> reads(cell, ReadAmplification::blocksPerRead));
   /// File bytes read per byte returned by an engine.
   public static final Metric READ_BYTES = core("read-bytes", MetricFamily.READ_RATIO,

@@ -286,6 +286,10 @@ class PublishedResultsTest {
         .hasSameSizeAs(matches("\\((?!\\.\\./)[^()]*(\\.md)[#)]", markdown));
     assertThat(matches("<td align=\"right\">(.{30,})</td>", index)).as("prose in cells that do not wrap").isEmpty();
     SiteLinks.assertResolve(site.resolve("index.html"));
+    for (String name : runs.keySet()) {
+      assertThat(matches(">([^<]*…[^<]*)</text>", Files.readString(site.resolve(name).resolve("report.html"))))
+          .as("labels that are cut short in %s", name).isEmpty();
+    }
     for (String page : List.of("index", "manual", "internals/method", runs.firstEntry().getKey() + "/report")) {
       assertThat(Files.readString(site.resolve(page + ".html"))).contains(">Results<", ">Getting started<", ">Manual<");
     }
