@@ -5,7 +5,7 @@ description: >
   Three nodes hold eight times their memory, each on its own modelled disk. All designs are offered the same rate, by
   default two thirds of the first design's saturation throughput. Simulated designs are also offered 90 % of their own.
   With an external design, all run on the real clock, on emulated disks. Each design runs by default, and with the reads
-  of its background work limited to 40 % of the disk's bandwidth.
+  of its background work limited to 40 % of what the disk can move.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: simulated

@@ -34,7 +34,7 @@ final class EnvironmentSection {
     SortedMap<String, String> point = floor.sweep();
     String at = point == null ? "" : ", at " + View.name(point);
     rate(rates, "same target with the no-op engine" + at, floor.noopOperationsPerSecond(), " op/s");
-    rate(rates, "bare network exchange of the same messages", floor.bareExchangeOperationsPerSecond(), " op/s");
+    rate(rates, "network exchange of the same messages alone", floor.bareExchangeOperationsPerSecond(), " op/s");
     rate(rates, "ratio of the two", floor.noopShareOfBareExchangeRatio(), "");
     Table latencies = new Table("Latencies of the no-op engine, ms",
         List.of("probe", "kind", "count", "mean", "p50", "p99", "p99.9", "max"));

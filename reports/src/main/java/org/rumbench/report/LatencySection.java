@@ -37,8 +37,8 @@ final class LatencySection {
   static String html(View view) {
     Choice choice = new Choice("latency", "Operation, phase and kind of latency");
     List<String> phases = new ArrayList<>(view.phases());
-    // What is looked for first is the open loop.
-    phases.sort(Comparator.comparing(phase -> phase.equals(Phase.MAX)));
+    // The latency phase comes first, and the throughput phase last.
+    phases.sort(Comparator.comparingInt(phase -> phase.equals(Phase.RUN) ? -1 : phase.equals(Phase.MAX) ? 1 : 0));
     for (String phase : phases) {
       for (SortedMap<String, String> point : view.points()) {
         for (String operation : view.operations(phase)) {

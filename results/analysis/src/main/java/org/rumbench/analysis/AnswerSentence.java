@@ -180,7 +180,7 @@ final class AnswerSentence {
     Metric metric = verdicts.getFirst().metric();
     List<CellSummary> designs = verdicts.stream().map(PairVerdict::subject).toList();
     return PointLabels.phrase(designs.getFirst().pointName()) + ownRate(metric, designs)
-        + (wins(metric, verdicts).isEmpty() ? " it " + undecidedVerb(verdicts, 1) : inOrder(verdicts));
+        + (wins(metric, verdicts).isEmpty() ? " it " + undecidedVerb(verdicts, false) : inOrder(verdicts));
   }
 
   /// "Against 6.00 for leveled, write amplification is lower for universal (4.20)."
@@ -202,10 +202,10 @@ final class AnswerSentence {
     String subject = metric.equals(Metric.DRAINED_THROUGHPUT)
         ? noun(metric).replace(" including", " of " + design + ", including") + ","
         : noun(metric) + " of " + design;
-    return "against %s, the %s %s; with %s it is %s.".formatted(
+    return "against %s, the %s %s; %s it is %s.".formatted(
         Headlines.design(metric, example.reference().design()), subject,
         outcomes(verdicts, some -> where(some.stream().map(PairVerdict::subject).toList())),
-        example.subject().pointName(), values(example));
+        PointLabels.phrase(example.subject().pointName()), values(example));
   }
 
   private static String subject(PairVerdict verdict) {
@@ -216,15 +216,20 @@ final class AnswerSentence {
   private String undecided(List<Metric> metrics) {
     return grouped(metrics, metric -> Placing.wordsOf(verdicts(metric))).values().stream()
         .map(alike -> list(alike.stream().map(this::bareNoun).toList()) + " "
-            + undecidedVerb(verdicts(alike.getFirst()), alike.size()))
+            + undecidedVerb(verdicts(alike.getFirst()), alike.size() > 1 || isPlural(alike.getFirst())))
         .collect(Collectors.joining("; ", kind == RunAnswer.Kind.BASELINE ? "against the baseline, " : "", "."));
   }
 
-  private static String undecidedVerb(List<PairVerdict> verdicts, int subjectCount) {
+  /// Whether its title is like "Background reads" or "File bytes per get".
+  private static boolean isPlural(Metric metric) {
+    return Headlines.title(metric).split(",| (per|of|for|in|without|during) ", 2)[0].matches(".*[^s]s");
+  }
+
+  private static String undecidedVerb(List<PairVerdict> verdicts, boolean isPlural) {
     boolean isCompared = verdicts.stream().anyMatch(PairVerdict::isCompared);
     String singular = isCompared ? "shows " : "is ";
     String plural = isCompared ? "show " : "are ";
-    return (subjectCount == 1 ? singular : plural) + Placing.wordsOf(verdicts);
+    return (isPlural ? plural : singular) + Placing.wordsOf(verdicts);
   }
 
   /// A clause for each outcome that occurs, the decided ones first.
@@ -257,7 +262,7 @@ final class AnswerSentence {
     return some.size() > MAX_LISTED
         ? "in %d of %d cases".formatted(some.size(),
             rivals.points().stream().filter(point -> !AgedStore.isAgeing(point.getFirst().shown())).count())
-        : "with " + list(some.stream().map(CellSummary::pointName).toList());
+        : PointLabels.phrase(list(some.stream().map(CellSummary::pointName).toList()));
   }
 
   String noun(Metric metric) {

@@ -206,7 +206,8 @@ public record AnswerTable(
       notes.add(RateBounds.NOTE);
     }
     if (metrics.stream().anyMatch(metric -> metric.key().equals(LoadInterval.KEY))) {
-      notes.add("The saturation throughput is the request rate that would keep the disk fully busy.");
+      notes.add("The saturation throughput estimates the request rate that would keep the disk fully busy: the offered "
+          + "rate over the disk's utilisation.");
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
       notes.add(Footprint.CACHED);

@@ -50,8 +50,8 @@ public final class DrainedThroughput {
   /// How to read it beside the plain throughput; empty unless both are among the metrics.
   public static Optional<String> note(List<Metric> metrics) {
     return metrics.containsAll(List.of(Metric.MAX_THROUGHPUT, Metric.DRAINED_THROUGHPUT))
-        ? Optional.of("Throughput without and with pending compaction are an upper and a lower bound on what a "
-            + "design sustains.")
+        ? Optional.of("The throughputs without and with pending compaction are an upper and a lower bound on what "
+            + "a design sustains.")
         : Optional.empty();
   }
 

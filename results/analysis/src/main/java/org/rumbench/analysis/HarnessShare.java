@@ -37,7 +37,7 @@ final class HarnessShare {
     return Optional.of(String.format(Locale.ROOT, "The harness takes %s %% of the CPU time per operation%s (%s µs).",
         percents(shares), hasPoints ? " with " + atFloor.getFirst().pointName() : "", Units.number(floorMicros))
         + (isCluster && shares.getMax() >= LARGE_SHARE
-            ? " That narrows the ratios; single engines (target=engine) are compared without it."
+            ? " So the engines differ more than their throughputs show; target=engine compares them without a cluster."
             : ""));
   }
 

@@ -67,6 +67,7 @@ public final class Headlines {
       case "table-read" -> "SSTables per read";
       case "file-reads", "request-file-reads" -> "Read amplification";
       case "load-throughput" -> "Load throughput";
+      case "run-throughput" -> "Throughput in the latency phase";
       case "scan-file-reads" -> "Read amplification of scans";
       case "read-bytes" -> "Read amplification in bytes";
       case "file-bytes" -> "File bytes per get";

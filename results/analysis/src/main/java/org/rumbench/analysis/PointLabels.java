@@ -65,7 +65,7 @@ public final class PointLabels {
   }
 
   /// A point within a sentence, such as `with 8 KB values`.
-  static String phrase(String pointName) {
+  public static String phrase(String pointName) {
     return switch (pointName) {
       case "default" -> "by default";
       case "rate-limited" -> "with a rate limit";

@@ -72,12 +72,20 @@ public final class RunWarnings {
     return doubts.stream().map(doubt -> {
       Group group = Warnings.group(doubt.mark);
       String summary = switch (group) {
-        case TOO_SHORT -> topic(doubt.metric);
+        case TOO_SHORT -> topic(doubt.metric) + fewDesigns(doubt.metric, doubts);
         case NOISY_MACHINE -> "disturbed " + topic(doubt.metric);
         case NOT_COMPARABLE, FAILED -> subject;
       };
       return new Warning(group, summary, remedies.of(doubt.mark, doubt.cell, doubt.metric), detail);
     });
+  }
+
+  /// Names the designs whose throughput is in doubt if they are at most half, since the others are still ranked.
+  private String fewDesigns(Metric metric, List<Doubt> doubts) {
+    List<String> designs = doubts.stream().filter(each -> each.metric.equals(metric))
+        .map(each -> each.summary.design()).distinct().toList();
+    boolean areFew = 2L * designs.size() <= summaries.stream().map(CellSummary::design).distinct().count();
+    return metric.equals(Metric.MAX_THROUGHPUT) && areFew ? " (for " + list(designs) + ")" : "";
   }
 
   private String where(List<Doubt> doubts) {
@@ -88,7 +96,7 @@ public final class RunWarnings {
     }
     return points.size() > RunFinding.MAX_NAMED
         ? " in " + points.size() + " of " + all + " cases"
-        : " with " + list(points);
+        : " " + PointLabels.phrase(list(points));
   }
 
   private Stream<Warning> ofFloor() {

@@ -41,6 +41,12 @@ class PointLabelsTest {
   }
 
   @Test
+  void aPointHasItsOwnPreposition() {
+    assertThat(List.of("default", "base case", "NVMe")).map(PointLabels::phrase)
+        .containsExactly("by default", "in the base case", "with NVMe");
+  }
+
+  @Test
   void twoPointsNeverShareAName() throws IOException {
     assertThat(names("size", Map.of("size", "values"))).containsExactly("size=100", "size=4000");
   }

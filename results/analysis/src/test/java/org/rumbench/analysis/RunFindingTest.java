@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -98,6 +99,27 @@ class RunFindingTest {
     RunAnswer named = answer(designs, key, Map.of("leveled", "tiered"), new AnswerSpec(List.of("max-throughput"), "designs"));
     assertThat(named.sentence()).contains("Throughput").doesNotContain("amplification");
     assertThat(named.table().columns().getFirst().metric()).isEqualTo(Metric.MAX_THROUGHPUT);
+  }
+
+  @Test
+  void aWarningOnTheThroughputOfFewDesignsNamesThem() throws IOException {
+    RunRecord run = run(1, "leveled", "bitcask", "wisckey");
+    Function<List<String>, String> line = designs -> Warning.line(new RunWarnings(
+        ChangedRuns.cells(run, cell -> designs.contains(cell.design())
+            ? ChangedRuns.marked(cell, MarkKind.NOT_STEADY) : cell.withMarks(List.of())),
+        List.of(Metric.MAX_THROUGHPUT)).ofMarks());
+
+    assertThat(line.apply(List.of("leveled"))).isEqualTo("The run is too short to judge throughput (for leveled).");
+    assertThat(line.apply(List.of("leveled", "bitcask"))).isEqualTo("The run is too short to judge throughput.");
+  }
+
+  @Test
+  void theVerbOfAnUndecidedMetricAgreesWithItsTitle() throws IOException {
+    RunRecord run = run(1, "one", "other");
+
+    assertThat(new AnswerSentence(run, RunAnswer.Kind.DESIGNS).of(List.of(Metric.FILE_BYTES)))
+        .matches("File bytes per get (show|are) .*");
+    assertThat(Headlines.title(Metric.RUN_THROUGHPUT)).isEqualTo("Throughput in the latency phase");
   }
 
   @Test

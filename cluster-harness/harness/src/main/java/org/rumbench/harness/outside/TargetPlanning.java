@@ -20,7 +20,7 @@ public final class TargetPlanning implements PlanExtension {
   /// The setting `target`, and those of the installed targets.
   public List<Setting> settings() {
     Setting target = new Setting(Targets.KEY, Setting.Kind.CHOICE, "embedded", Targets.names(),
-        "system under test: one single engine, a cluster in one JVM over loopback TCP, one JVM per node, a simulated "
+        "system under test: a single engine, a cluster in one JVM over loopback TCP, one JVM per node, a simulated "
             + "cluster, or a cluster of Apache Cassandra");
     return Stream.concat(Stream.of(target), Targets.found().stream().flatMap(each -> each.settings().stream())).toList();
   }

@@ -38,7 +38,7 @@ final class MethodKeys {
       "count amplification with ten forced flushes, and without preconditioning or an interval; on in an experiment "
           + "with an external cluster").with(Key.Trait.SWITCH);
   static final Key<String> PREPARED = Key.choice("workload.prepared", "off", List.of("off", "auto", "on", "large"),
-      "age one single engine per design, count write and space amplification there, and start every replica from its "
+      "age a single engine per design, count write and space amplification there, and start every replica from its "
           + "files; auto: with --data; large: with --data of at least 500 MB or 500,000 records")
       .with(Key.Trait.SWITCH);
   static final Key<Boolean> FIT_WARM_UP = Key.bool("workload.fitWarmUp", false,

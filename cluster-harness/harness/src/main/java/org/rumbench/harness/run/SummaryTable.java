@@ -63,7 +63,8 @@ public final class SummaryTable {
       new Column("scan reads", Metric.SCAN_FILE_READS, "file reads per scan"),
       new Column("read/write", Metric.READ_BEFORE_WRITE, "file bytes read before a write, to merge versions"),
       new Column("space amp", Metric.ENGINE_SPACE_MEAN, "mean disk bytes per live byte, without preallocated space"),
-      new Column("final space", Metric.ENGINE_SPACE, "disk bytes per live byte at the end, one point of a compaction cycle"),
+      new Column("final space amp", Metric.ENGINE_SPACE,
+          "disk bytes per live byte at the end, one point of a compaction cycle"),
       new Column("peak", Metric.ENGINE_SPACE_PEAK, "the most in any phase, with preallocated space"),
       new Column("memory", Metric.MEMORY_PEAK_PER_NODE, "peak of a node"),
       new Column("per key", Metric.MEMORY_PER_KEY, "indexes, filters and key directory, outside caches"));

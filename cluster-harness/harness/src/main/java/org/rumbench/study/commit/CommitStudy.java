@@ -21,7 +21,7 @@ import org.rumbench.workload.OperationType;
 /// The throughput of synced puts against that of a loop which only appends the same bytes and calls fdatasync.
 public final class CommitStudy implements Study {
   static final Key<Double> SECONDS = Key.decimal("commit.probeSeconds", "0",
-      "time for which the device's commit rate is measured before the phase max, and again after it; 0: not at all");
+      "time for which the device's commit rate is measured before and after the throughput phase; 0: not at all");
   static final MetricSpec LIMIT = MetricSpec.of("commit.limit", "Puts that the device alone commits", "op/s",
       Direction.NONE, MetricKind.TIMED).inPhase(Phase.MAX);
   static final MetricSpec SHARE = MetricSpec.of("commit.share", "Synced puts / the device's commit rate", "",

@@ -36,7 +36,7 @@ final class DiskLadder {
       .with(Key.Trait.SWITCH);
   static final Key<Double> OVERWRITES = Key.decimal("ladder.overwrites", "3",
       "writes of each step, as a multiple of the records; a workload with under 25 % writes has the operations of "
-          + "one with 25 %. After a probe, 12 for the phase run unless set, or 1.5 on an emulated disk, "
+          + "one with 25 %. After a probe, 12 for the latency phase unless set, or 1.5 on an emulated disk, "
           + "and at most 3 for the others")
       .within(0, 1_000).onlyIf(ON);
   static final Key<Double> BACKGROUND_SHARE = Key.decimal("ladder.backgroundShare", "0",
@@ -46,7 +46,7 @@ final class DiskLadder {
   static final String COMMON = "common";
   static final String OWN = "own";
   static final Key<String> STEPS = Key.choice("ladder.steps", "all", List.of("all", OWN, COMMON),
-      "all: every step at a common rate; own: the phase run, which has a common rate, and the steps at a rateShare "
+      "all: every step at a common rate; own: the latency phase at that rate, and the steps at a rateShare "
           + "of the design's capacity, the default after a probe; common: only that phase, the default on an emulated "
           + "disk").onlyIf(ON);
 

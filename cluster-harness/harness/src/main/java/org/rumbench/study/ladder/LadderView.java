@@ -86,7 +86,8 @@ final class LadderView {
             summary.shown().hasBypassedDisk() ? BYPASSED : result(ladder, step)));
       }
     }
-    return new StudyView.TextRows("Steps of the first repeat",
+    boolean hasRepeats = summaries.stream().anyMatch(each -> each.cells().size() > 1);
+    return new StudyView.TextRows(hasRepeats ? "Steps of the first repeat" : "Steps of the rate sweep",
         List.of("design", "op/s", "read p99, ms", "update p99, ms", "disk, %", "space amp.", "largest compactions",
             "result"), rows);
   }

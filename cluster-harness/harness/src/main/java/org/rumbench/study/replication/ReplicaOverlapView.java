@@ -115,7 +115,17 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
         + (plain.equals(NO_DESIGN)
             ? "asking all replicas lowers no design's %s significantly, ".formatted(tail)
             : "asking all replicas lowers the %s of %s, ".formatted(tail, plain))
-        + (plain.equals(jittered) ? "with or without jitter." : "and with jitter it lowers that of " + jittered + ".");
+        + withJitter(plain, jittered);
+  }
+
+  private static String withJitter(String plainGainers, String jitteredGainers) {
+    if (plainGainers.equals(jitteredGainers)) {
+      return "with or without jitter.";
+    }
+    if (jitteredGainers.equals(NO_DESIGN)) {
+      return "but not with jitter.";
+    }
+    return (plainGainers.equals(NO_DESIGN) ? "but" : "and") + " with jitter it lowers that of " + jitteredGainers + ".";
   }
 
   private String overlapRange(String point) {

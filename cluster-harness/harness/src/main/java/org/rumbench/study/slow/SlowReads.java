@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PointLabels;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.result.Cell;
@@ -41,7 +42,13 @@ public final class SlowReads {
     }
     return clauses.isEmpty()
         ? ""
-        : " The slowest 1 % of reads lost the most time " + String.join("; ", clauses) + ".";
+        : " The slowest 1 % of reads" + point(summaries) + " lost the most time " + String.join("; ", clauses) + ".";
+  }
+
+  /// The named point that all share, within a sentence; else empty.
+  private static String point(List<CellSummary> summaries) {
+    List<String> points = summaries.stream().map(CellSummary::pointName).distinct().toList();
+    return points.size() == 1 && !points.getFirst().isEmpty() ? ", " + PointLabels.phrase(points.getFirst()) + "," : "";
   }
 
   private static String name(CellSummary summary, List<CellSummary> all) {

@@ -161,7 +161,7 @@ class PublishedResultsTest {
   void theAnswerOfTailLatencyHasTheLongestTailAndWhatItWaitsFor() {
     assertThat(shown("tail-latency").replace('\n', ' '))
         .containsPattern("read p99 of leveled at 1,300 op/s is \\d\\d\\.\\d ms by default, and 1\\.\\d+ ms with a")
-        .contains("lost the most time behind flush I/O for leveled and size-tiered;");
+        .contains("by default, lost the most time behind flush I/O for leveled and size-tiered;");
   }
 
   @ParameterizedTest

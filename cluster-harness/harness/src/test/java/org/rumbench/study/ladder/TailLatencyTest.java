@@ -159,11 +159,13 @@ class TailLatencyTest {
       assertThat(chart.lines()).map(StudyView.Line::name).containsExactly("bitcask (default)", "target, 20 ms");
       assertThat(chart.xTicks().keySet()).allMatch(tick -> tick % 500 == 0);
     });
-    assertThat(answer.details()).contains("reads lost the most time", "scale model");
+    assertThat(answer.details()).contains("reads, by default, lost the most time", "scale model");
     assertThat(answer.table().columns()).map(column -> column.metric().key())
         .startsWith("ladder.disk-load", "ladder.disk-load-space", "read-p99");
     assertThat(answer.table().rows().getFirst().entries().getFirst().estimate().hasEnds()).isTrue();
     assertThat(RunText.firstScreen(run)).containsPattern("limited by(?s).*\nbitcask .* (bandwidth|IOPS) ");
+    assertThat(run.directory().resolve("report.html")).content()
+        .contains("<option value=\"0\">READ, response time, phase run", "the offered rate over the disk");
   }
 
   @Test
@@ -173,7 +175,7 @@ class TailLatencyTest {
         + "workload.ycsb.readproportion=0 workload.ycsb.updateproportion=1 ladder.steps=common "
         + "gauge.seconds=1 run.seconds=1");
 
-    assertThat(answer(run).sentence()).containsPattern("at least [0-9,]+ op/s \\(limited by CPU\\) for leveled");
+    assertThat(answer(run).sentence()).containsPattern("at least [0-9,]+\\*? op/s \\(limited by CPU\\) for leveled");
     assertThat(answer(run).table().rows()).hasSize(2).allSatisfy(row -> {
       assertThat(row.label()).isEqualTo("CPU");
       assertThat(row.entries().getFirst().verdicts()).isNotEmpty().noneMatch(PairVerdict::isCompared);
@@ -252,7 +254,7 @@ class TailLatencyTest {
         + "workload.preconditioning=0");
 
     assertThat(answer(run).table().rows().getLast().label()).matches("backlog grows at [0-9,]+ op/s");
-    assertThat(answer(run).sentence()).containsPattern("leveled none \\(backlog grows at [0-9,]+ op/s\\)");
+    assertThat(answer(run).sentence()).containsPattern("none \\(backlog grows at [0-9,]+ op/s\\) for leveled");
     assertThat(MissingValue.reason(Metric.READ_P99, CellSummary.of(run.record()).getLast())).hasValue("backlog grows");
   }
 
@@ -262,7 +264,7 @@ class TailLatencyTest {
     StoredRun run = run(directory, "engines=bitcask workload.dataBytes=20MB ladder.steps=common probe.seconds=1 "
         + "gauge.rate=12000 gauge.seconds=1 run.rate=13000 workload.preconditioning=0");
 
-    assertThat(answer(run).sentence()).contains("bitcask none (overloaded at 12,000 op/s)");
+    assertThat(answer(run).sentence()).contains("none (overloaded at 12,000 op/s) for bitcask");
   }
 
   @Test

@@ -257,9 +257,9 @@ public record LsmOptions(
                 + "and warm-up ignore it"),
         new OptionSpec("deleteBacklogShare", Kind.DOUBLE, "0.25",
             "size of obsolete SSTables, as a fraction of the tree, above which the deletion rate limit is ignored; "
-                + "larger: smoother latency, more peak space"),
+                + "larger: smoother latency, more peak disk use"),
         new OptionSpec("debtStopBytes", Kind.LONG, "64g",
-            "compaction backlog at which writes stall while a compaction runs; lower: less peak space, fewer sorted "
+            "compaction backlog at which writes stall while a compaction runs; lower: less peak disk use, fewer sorted "
                 + "runs, longer stalls").fixed());
   }
 }
