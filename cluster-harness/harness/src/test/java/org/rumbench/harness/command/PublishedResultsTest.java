@@ -61,7 +61,8 @@ class PublishedResultsTest {
   private static final Path CHECKOUT = Path.of("../..");
   private static final Path DOCS = CHECKOUT.resolve("docs");
   private static final Pattern CHART = Pattern.compile("charts/(([^.]+)\\.(.+?\\.svg))\\)");
-  private static final Pattern ABSOLUTE_PATH = Pattern.compile("(?<![\\w.<)}*/-])/(?!dev/)[a-z]\\w+/[\\w.-]+");
+  private static final Pattern ABSOLUTE_PATH =
+      Pattern.compile("(?<![\\w.<)}*/-])/(?!dev/|proc/)[a-z]\\w+/[\\w.-]+");
   private static final Home HOME = new Home(CHECKOUT);
   /// The browser tests open the pages in it.
   private static final Path PAGES = Path.of("target/published-pages");
