@@ -111,7 +111,7 @@ final class AnswerSection {
     boolean isTableOpen = isTableFirst && !isOneDefault(view);
     String measured = text(answer, advice)
         + (isTableOpen ? table.html() + chart : chart)
-        + (isTableFirst ? "" : belowChart(answer, table));
+        + (isTableFirst ? "" : belowChart(answer, cards, table));
     String first = "<section id=\"answer\">\n"
         + simulation.map(each -> SimulatedSection.beside(measured, view, each)).orElse(measured)
         + next
@@ -129,11 +129,13 @@ final class AnswerSection {
         .formatted(Text.escape(step.lead("")), Text.escape(step.command()), place);
   }
 
-  private static String belowChart(RunAnswer answer, BarTable table) {
-    return isOfRates(answer) ? table.html() : Page.folded("Ranking, with intervals", table.html());
+  private static String belowChart(RunAnswer answer, AnswerCards cards, BarTable table) {
+    return isOfRates(answer) && !isScoreboard(cards)
+        ? table.html()
+        : Page.folded("Ranking, with intervals", table.html());
   }
 
-  /// Whether the answer is the highest rates of a rate sweep. Their table stays open, below the chart.
+  /// Whether the answer is the highest rates of a rate sweep, whose table follows their chart.
   private static boolean isOfRates(RunAnswer answer) {
     return answer.table().columns().stream().limit(1).anyMatch(column -> RATES.contains(column.metric().key()));
   }

@@ -11,9 +11,12 @@ public record AnswerPicture(String label, List<Card> cards) {
   private static final double LEAST_CARD = 250;
   private static final double GAP = 14;
   private static final double HEAD = 46;
+  private static final double TITLE_LINE = 18;
   private static final double UNIT_LINE = 13;
   private static final double PAD = 12;
   private static final double TITLE_SCALE = 1.15;
+  /// The size of a title relative to other text, in the widest of the usual fonts.
+  private static final double MAX_TITLE_SCALE = 1.25;
 
   /// What a card shows.
   public interface Card {
@@ -68,8 +71,11 @@ public record AnswerPicture(String label, List<Card> cards) {
     for (int i = 0; i < cards.size(); i++) {
       rooms[i / columns] = Math.max(rooms[i / columns], cards.get(i).height(cardWidth - 2 * PAD));
     }
+    List<List<String>> titles =
+        cards.stream().map(card -> Text.lines(card.title(), (cardWidth - PAD) / MAX_TITLE_SCALE)).toList();
     List<List<String>> units = cards.stream().map(card -> Text.lines(card.unit(), cardWidth - PAD)).toList();
-    double head = HEAD + UNIT_LINE * (units.stream().mapToInt(List::size).max().orElse(1) - 1);
+    double titleExtra = TITLE_LINE * extraLines(titles);
+    double head = HEAD + titleExtra + UNIT_LINE * extraLines(units);
     Svg svg = new Svg(width, Arrays.stream(rooms).map(room -> head + room + PAD + GAP).sum() - GAP + 1, label);
     double y = 0;
     for (int i = 0; i < cards.size(); i++) {
@@ -77,15 +83,21 @@ public record AnswerPicture(String label, List<Card> cards) {
       double x = i % columns * (cardWidth + GAP);
       double room = rooms[i / columns];
       double cardHeight = head + room + PAD;
-      svg.rectangle("card", x, y, cardWidth, cardHeight, "")
-          .label("title", x + PAD, y + 20, "start", Text.fitted(card.title(), (cardWidth - PAD) / TITLE_SCALE));
+      svg.rectangle("card", x, y, cardWidth, cardHeight, "");
+      for (int line = 0; line < titles.get(i).size(); line++) {
+        svg.label("title", x + PAD, y + 20 + TITLE_LINE * line, "start", titles.get(i).get(line));
+      }
       for (int line = 0; line < units.get(i).size(); line++) {
-        svg.label("unit", x + PAD, y + 36 + UNIT_LINE * line, "start", units.get(i).get(line));
+        svg.label("unit", x + PAD, y + 36 + titleExtra + UNIT_LINE * line, "start", units.get(i).get(line));
       }
       svg.with(x + PAD, y + head, card.draw(cardWidth - 2 * PAD, room));
       y += (i + 1) % columns == 0 ? cardHeight + GAP : 0;
     }
     return svg;
+  }
+
+  private static int extraLines(List<List<String>> texts) {
+    return texts.stream().mapToInt(List::size).max().orElse(1) - 1;
   }
 
   /// A card as a figure for export.

@@ -208,7 +208,7 @@ public record LineChart(
       svg.markers(each.style, path);
       for (int i = 0; i < path.size(); i++) {
         Point point = each.points.get(i);
-        double left = path.get(i)[0] + 7;
+        double left = Math.min(path.get(i)[0] + 7, svg.width() - Text.width(point.label));
         double base = path.get(i)[1] - 6;
         boolean isFree = labels.stream().noneMatch(other -> Math.abs(other[1] - base) < LETTER
             && left < other[0] + Text.width(point.label) + LETTER && other[0] < left + Text.width(point.label) + LETTER);

@@ -13,6 +13,7 @@ import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.LoadInterval;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.OfferedRate;
+import org.rumbench.analysis.PointLabels;
 import org.rumbench.analysis.RateBounds;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
@@ -200,8 +201,8 @@ final class DiskLadderView {
     }
     String method = summaries.getFirst().shown().isSimulated() ? "The modelled " : "The emulated ";
     return byPoint.entrySet().stream()
-        .map(each -> RunFinding.list(each.getValue()) + pointSuffix(each.getKey(), byPoint.size()))
-        .collect(Collectors.joining("; ", method + title + " is ", "."));
+        .map(each -> pointName(each.getKey(), byPoint.size()) + " is " + RunFinding.list(each.getValue()))
+        .collect(Collectors.joining("; that", method + title, "."));
   }
 
   private static String value(CellSummary summary, Metric metric) {
@@ -220,8 +221,8 @@ final class DiskLadderView {
         .map(each -> each.median() == 0 ? "none" : Units.number(each.median()) + unit).orElse("unknown");
   }
 
-  private static String pointSuffix(String point, int pointCount) {
-    return point.isEmpty() || (point.equals(DEFAULT) && pointCount == 1) ? "" : " (" + point + ")";
+  private static String pointName(String point, int pointCount) {
+    return point.isEmpty() || (point.equals(DEFAULT) && pointCount == 1) ? "" : " " + PointLabels.phrase(point);
   }
 
   /// What the rate limit does to the longest tail, on a line of its own; empty unless that design ran both ways.
