@@ -108,7 +108,7 @@ final class DiskLadderView {
         + LadderView.caveat(measured, "Measured at a short step, because the rate for all designs was too high",
             each -> loadOf(each).filter(load -> !load.step().phase().name().equals(Phase.RUN)).isPresent())
         + SlowReads.sentence(firstPoint) + scale(measured) + setUp(measured)
-        + (measured.stream().anyMatch(each -> namedPoint(each).equals(DEFAULT)) ? ASSUMPTIONS : "");
+        + (!isSwept && namedPoint(firstPoint.getFirst()).equals(DEFAULT) ? ASSUMPTIONS : "");
     return new StudyView(LadderStudy.NAME, LadderView.TITLE,
         finding.isBlank() ? LOAD_NOTE.strip() : finding.strip(), true, blocks);
   }

@@ -36,9 +36,12 @@ public final class SlowReads {
       String title = group.getKey() == LatencyCause.UNATTRIBUTED
           ? "steps that are not traced"
           : SlowRequestStudy.metric(group.getKey()).title();
-      boolean isOfAll = isComplete && groups.size() == 1;
-      clauses.add((title.startsWith("behind") ? title : "in " + title.replaceFirst("^network", "the network"))
-          + (isOfAll ? "" : " for " + RunFinding.list(group.getValue())));
+      String place = title.startsWith("behind") ? title : "in " + title.replaceFirst("^network", "the network");
+      if (isComplete && groups.size() <= 2 && group.equals(groups.getLast())) {
+        clauses.add(clauses.isEmpty() ? place : "otherwise " + place);
+      } else {
+        clauses.add(place + " for " + RunFinding.list(group.getValue()));
+      }
     }
     return clauses.isEmpty()
         ? ""
@@ -52,7 +55,10 @@ public final class SlowReads {
   }
 
   private static String name(CellSummary summary, List<CellSummary> all) {
-    return all.stream().allMatch(each -> each.sweep().equals(summary.sweep())) ? summary.design() : summary.name();
+    if (all.stream().allMatch(each -> each.sweep().equals(summary.sweep()))) {
+      return summary.design();
+    }
+    return all.stream().allMatch(each -> each.design().equals(summary.design())) ? summary.pointName() : summary.name();
   }
 
   private static Optional<LatencyCause> largestCause(Cell cell) {
