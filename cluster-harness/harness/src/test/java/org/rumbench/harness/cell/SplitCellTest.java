@@ -182,9 +182,9 @@ class SplitCellTest {
     assertThat(report).contains("on both sides (newest-wins, siblings)", "on neither side (write-all)",
         "on the side of node-0 and node-1 alone (majority)", "acknowledged writes lost", "keys with siblings");
     assertThat(report).contains("All replicas converged.");
-    assertThat(report).containsSubsequence("id=\"answer\"", "is higher for bitcask (100 % against 0)",
-        "With newest-wins instead of write-all, lost writes is higher",
-        "id=\"study-partition\"", "on both sides (newest-wins");
+    assertThat(report).containsSubsequence("id=\"answer\"", "With write-all, majority, newest-wins and siblings,",
+        "(0, 0, 100 and 100 %)", "id=\"study-partition\"", "on both sides (newest-wins");
+    assertThat(report).containsPattern("Lost writes differs? \\(0, 0, [1-9][0-9]* and 0\\)");
     assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Main side: node-0 and node-1", "written on both");
   }
 
