@@ -92,7 +92,8 @@ final class SweepSentence {
   }
 
   private List<String> changes(SweepCurves sweep, List<Course> changing) {
-    int detailed = Math.min(changing.size(), sweeps.size() > 1 ? MAX_DETAILED - 1 : MAX_DETAILED);
+    boolean isLong = sweeps.size() > 1 || (sweep.size() > SweepCurves.MAX_LISTED && changing.size() > MAX_DETAILED);
+    int detailed = Math.min(changing.size(), isLong ? MAX_DETAILED - 1 : MAX_DETAILED);
     List<String> sentences = new ArrayList<>(changing.stream().limit(detailed).map(this::inDetail).toList());
     sentences.set(0, sweep.opening() + ", " + sentences.getFirst());
     if (changing.size() > detailed) {
