@@ -51,17 +51,17 @@ class RocksdbSweepTest {
         """);
     Map<String, String> given = new TreeMap<>(Map.of("file", options.toString(), "workload.dataBytes", "4MB",
         "engines", "rocksdb-leveled,rocksdb-universal", "engine.*.blockCacheBytes", "1m",
-        "sweep.engine.*.extra", "block_size=1k,block_size=256k"));
+        "sweep.engine.*.extra", "compression=kNoCompression,compression=kLZ4Compression"));
     given.putAll(Map.of("max.seconds", "1", "run.seconds", "1", "run.rate", "500", "workload.overwrites", "1",
-        "workload.preconditioning", "0", "jvm.jitWarmUpSeconds", "0"));
+        "workload.preconditioning", "0", "jvm.jitWarmUpSeconds", "0", "workload.valueCompressibility", "0.75"));
     PrintStream told = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
     Path out = directory.resolve("run");
 
     new ExperimentRun(CHECKOUT, "test", told).run("your-rocksdb", given, out);
 
     RunAnswer answer = RunAnswer.of(RunStore.load(out).record(), List.of());
-    assertThat(answer.sentence()).startsWith("From block_size=1k to block_size=256k, ")
-        .containsPattern("(rise|fall)s?[^;]* for rocksdb-leveled \\(from [0-9,.*]+ to ");
+    assertThat(answer.sentence()).startsWith("From compression=kNoCompression to compression=kLZ4Compression, ")
+        .containsPattern("space amplification (falls|appears to fall) for rocksdb-leveled \\(from [0-9.*]+ to ");
     assertThat(answer.table().isOfBaselines()).isTrue();
   }
 }
