@@ -48,7 +48,7 @@ class MicroPageTest {
             "Put: best first, leveled 300 ns/op, bitcask 600 ns/op.",
             "Failed: 1 of 3 benchmarks", "<svg", "<li>EngineBenchmark.put {design=&lt;none&gt;}",
             "<td>bitcask<td>600 ns/op<td>± 10<td>2.00× worse (1.99 to 2.01)<td>24.0", "micro &lt;b&gt;")
-        .doesNotContain("Run too short", "Noisy machine");
+        .doesNotContain("The run is too short", "Noisy machine");
   }
 
   @Test
@@ -85,8 +85,8 @@ class MicroPageTest {
   @Test
   void aQuickRunAndABusyMachineGetTheirWarnings() {
     MicroRun run = run("--quick", List.of(), put("leveled", 300, 1), put("bitcask", 600, 1, new MicroFork(600, true)));
-    assertThat(MicroPage.render(run)).contains("Run too short", "Noisy machine", "Put: not compared", "600 ns/op*");
-    assertThat(MicroPage.figuresWithData(run, null).get("put.txt")).contains("Run too short", "Noisy machine");
+    assertThat(MicroPage.render(run)).contains("run is too short", "Noisy machine", "Put: not compared", "600 ns/op*");
+    assertThat(MicroPage.figuresWithData(run, null).get("put.txt")).contains("The run is too short", "Noisy machine");
   }
 
   @Test

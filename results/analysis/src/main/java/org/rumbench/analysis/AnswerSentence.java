@@ -75,8 +75,8 @@ final class AnswerSentence {
   /// A metric without rivals. It names its designs if others have no value.
   private String alone(Metric metric) {
     List<String> designs = measured(metric).stream().map(CellSummary::design).distinct().toList();
-    return "%s is %s%s.".formatted(
-        noun(metric), range(metric, measured(metric)), rivals.isOfOneDesign() ? "" : " for " + list(designs));
+    return "%s %s %s%s.".formatted(noun(metric), conjugated(metric, "be"), range(metric, measured(metric)),
+        rivals.isOfOneDesign() ? "" : " for " + list(designs));
   }
 
   /// A sentence on the first point that has the metric; empty if no pair is decided there.
@@ -171,8 +171,8 @@ final class AnswerSentence {
     String places = grouped(leaders, each -> Headlines.design(metric, each.design())).entrySet().stream()
         .map(each -> "for " + each.getKey() + " " + where(each.getValue())).collect(Collectors.joining(", and "));
     String tally = leaders.isEmpty()
-        ? "differs in %d of %d cases".formatted(decided.size(), points.size())
-        : (metric.isMoreBetter() ? "is highest " : "is lowest ") + places;
+        ? "%s in %d of %d cases".formatted(conjugated(metric, "differ"), decided.size(), points.size())
+        : conjugated(metric, "be") + (metric.isMoreBetter() ? " highest " : " lowest ") + places;
     return "%s %s; %s.".formatted(noun(metric), tally, atPoint(decided.getFirst()));
   }
 
@@ -200,7 +200,7 @@ final class AnswerSentence {
         .orElseThrow();
     String design = subject(example);
     String subject = metric.equals(Metric.DRAINED_THROUGHPUT)
-        ? noun(metric).replace(" including", " of " + design + ", including") + ","
+        ? timeSource(metric) + "throughput of " + design + ", including pending compaction,"
         : noun(metric) + " of " + design;
     return "against %s, the %s %s; %s it is %s.".formatted(
         Headlines.design(metric, example.reference().design()), subject,
@@ -223,6 +223,14 @@ final class AnswerSentence {
   /// Whether its title is like "Background reads" or "File bytes per get".
   private static boolean isPlural(Metric metric) {
     return Headlines.title(metric).split(",| (per|of|for|in|without|during) ", 2)[0].matches(".*[^s]s");
+  }
+
+  /// The verb in the third person that agrees with the title of a metric: "rises", or "rise" after "lost writes".
+  static String conjugated(Metric metric, String verb) {
+    if (verb.equals("be")) {
+      return isPlural(metric) ? "are" : "is";
+    }
+    return isPlural(metric) ? verb : verb + "s";
   }
 
   private static String undecidedVerb(List<PairVerdict> verdicts, boolean isPlural) {
@@ -251,10 +259,12 @@ final class AnswerSentence {
   }
 
   private static String word(PairVerdict verdict) {
+    String be = conjugated(verdict.metric(), "be");
     return switch (verdict.outcome()) {
-      case HIGHER -> "is higher";
-      case LOWER -> "is lower";
-      case EQUAL, UNDECIDED -> (verdict.isCompared() ? "shows " : "is ") + Placing.wordsOf(verdict);
+      case HIGHER -> be + " higher";
+      case LOWER -> be + " lower";
+      case EQUAL, UNDECIDED ->
+          (verdict.isCompared() ? conjugated(verdict.metric(), "show") : be) + " " + Placing.wordsOf(verdict);
     };
   }
 
@@ -270,12 +280,16 @@ final class AnswerSentence {
   }
 
   String bareNoun(Metric metric) {
-    boolean isModelled = metric.isTimed() && measured(metric).stream().allMatch(each -> each.shown().isSimulated());
     boolean isOfOverwrites = measured(metric).stream().allMatch(each -> AgedStore.isAgeing(each.shown()))
         && !PreparedMetrics.isAnsweredByAgeing(metric, rivals.summaries());
+    return timeSource(metric) + Headlines.noun(metric) + (isOfOverwrites ? " under overwrites" : "");
+  }
+
+  /// The adjective of a timing that was not simply measured, with a space; else empty.
+  private String timeSource(Metric metric) {
+    boolean isModelled = metric.isTimed() && measured(metric).stream().allMatch(each -> each.shown().isSimulated());
     boolean isEmulated = metric.isTimed() && measured(metric).stream().anyMatch(each -> each.shown().hasEmulatedDisk());
-    return (isModelled ? "modelled " : "") + (isEmulated ? "emulated " : "")
-        + Headlines.noun(metric) + (isOfOverwrites ? " under overwrites" : "");
+    return (isModelled ? "modelled " : "") + (isEmulated ? "emulated " : "");
   }
 
   private List<CellSummary> measured(Metric metric) {

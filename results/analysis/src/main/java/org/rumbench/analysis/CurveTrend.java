@@ -1,5 +1,7 @@
 package org.rumbench.analysis;
 
+import static org.rumbench.analysis.AnswerSentence.conjugated;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -73,15 +75,18 @@ record CurveTrend(Metric metric, List<CellSummary> points, List<PairVerdict> pai
 
   /// "rises", "falls and then rises", "appears to fall".
   String verb() {
+    if (pairs.stream().allMatch(PairVerdict::isCompared) && changes().isEmpty()) {
+      return conjugated(metric, "show") + " no significant change";
+    }
     if (changes().isEmpty()) {
-      return pairs.stream().allMatch(PairVerdict::isCompared) ? "shows no significant change"
-          : pairs.stream().allMatch(pair -> pair.isCompared() || lacksRepeats(pair)) ? "appears to change little"
-          : "is not compared";
+      return pairs.stream().allMatch(pair -> pair.isCompared() || lacksRepeats(pair))
+          ? conjugated(metric, "appear") + " to change little"
+          : conjugated(metric, "be") + " not compared";
     }
     List<String> steps = isOrdered ? directions() : List.of("differ");
     return isTentative()
-        ? "appears to " + String.join(" and then ", steps)
-        : steps.stream().map(step -> step + "s").collect(Collectors.joining(" and then "));
+        ? conjugated(metric, "appear") + " to " + String.join(" and then ", steps)
+        : steps.stream().map(step -> conjugated(metric, step)).collect(Collectors.joining(" and then "));
   }
 
   /// A curve that turns more than once only differs.

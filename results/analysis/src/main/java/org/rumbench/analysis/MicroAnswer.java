@@ -95,7 +95,7 @@ public final class MicroAnswer {
       warnings.add("Noisy machine: other processes disturbed the scores with a *, so measure them again.");
     }
     if (List.of(run.provenance().commandLine().split(" ", -1)).contains("--quick")) {
-      warnings.add("Run too short: --quick hardly warms the JVM up, so do not quote its scores.");
+      warnings.add("The run is too short: --quick hardly warms the JVM up, so do not quote its scores.");
     }
     if (run.results().stream().anyMatch(each -> "0".equals(MicroGroup.conditions(each).get("forks")))) {
       warnings.add("Not comparable: without forks, all scores shared one JVM, and other load was not checked.");

@@ -162,7 +162,10 @@ final class SweepSentence {
   private String inBrief(Course course) {
     List<String> verbs = course.changing().stream().map(CurveTrend::verb).distinct().toList();
     boolean isTentative = course.changing().stream().allMatch(CurveTrend::isTentative);
-    String verb = verbs.size() == 1 ? verbs.getFirst() : isTentative ? "appears to differ" : "differs";
+    String differs = isTentative
+        ? AnswerSentence.conjugated(course.metric, "appear") + " to differ"
+        : AnswerSentence.conjugated(course.metric, "differ");
+    String verb = verbs.size() == 1 ? verbs.getFirst() : differs;
     String factor = (course.trends.size() > 1 ? " by up to " : " by ") + RatioInterval.number(course.factor()) + "×";
     return starredNoun(course.metric) + " " + verb + (Double.isFinite(course.factor()) ? factor : "");
   }

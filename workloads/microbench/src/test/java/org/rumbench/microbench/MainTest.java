@@ -200,7 +200,7 @@ class MainTest {
   void eachForkFindsThePluginAndIsARepeat(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("out");
     assertThat(micro(0, out, "EngineBenchmark.present --engines watched --records 100 --quick -f 2 -i 5 -r 10ms -wi 0",
-        "--plugins", WatchedDesign.jar(directory))).contains("forks 2 · iterations 5 × 10 ms", "Run too short");
+        "--plugins", WatchedDesign.jar(directory))).contains("forks 2 · iterations 5 × 10 ms", "run is too short");
     MicroRun run = MicroRun.load(out);
     assertThat(run.results().getFirst().forks()).hasSize(2);
     Map<String, Double> others = run.results().getFirst().others();

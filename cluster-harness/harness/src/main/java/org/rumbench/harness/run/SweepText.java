@@ -40,7 +40,7 @@ final class SweepText {
     }
     text.add("memory", mib -> mib == 0 ? "no budget" : Math.round(mib) + " MiB",
         each -> each.doubleOf(MemoryBudget.KEY));
-    return Optional.of("sweep: each value of " + String.join(" and ", plan.experiment().sweep().keySet())
+    return Optional.of("sweep: one point for each value of " + String.join(" and ", plan.experiment().sweep().keySet())
         + (text.equal.isEmpty() ? "" : ". Equal at all points: " + String.join(", ", text.equal))
         + (text.different.isEmpty() ? "" : ". Different: " + String.join(", ", text.different)));
   }

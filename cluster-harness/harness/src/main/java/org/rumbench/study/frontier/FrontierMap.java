@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.PointLabels;
 import org.rumbench.analysis.StudyView;
@@ -83,13 +82,11 @@ record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> boun
         .collect(Collectors.groupingBy(StudyView.Tile::design, LinkedHashMap::new, Collectors.counting()));
     long ties = tiles.stream().filter(tile -> tile.design().isEmpty() && !tile.detail().isEmpty()).count();
     long unmet = tiles.stream().filter(tile -> tile.text().equals(NO_FIT)).count();
-    Stream<String> winners = wins.entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-        .map(each -> each.getKey() + " in " + each.getValue());
-    String winning = winners.collect(Collectors.joining(", "));
+    List<String> winners = new ArrayList<>();
+    wins.entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed()).forEachOrdered(
+        each -> winners.add(each.getKey() + (winners.isEmpty() ? " writes the least in " : " in ") + each.getValue()));
     return "Of " + tiles.size() + " cases with a bound on " + space.words() + ", "
-        + (winning.isEmpty()
-            ? "no single design writes the least"
-            : winning.replaceFirst(" in ", " writes the least in "))
+        + (winners.isEmpty() ? "no single design writes the least" : String.join(", ", winners))
         + (ties == 0 ? "" : "; the best designs tie in " + ties)
         + (unmet == 0 ? "" : "; none fits in " + unmet) + ".";
   }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
@@ -161,7 +162,7 @@ final class LadderView {
     boolean isDisturbed = phases.values().stream().flatMap(name -> floor.warnings(name).stream())
         .anyMatch(mark -> mark.kind() == MarkKind.DISTURBED);
     if (!noop.isEmpty()) {
-      lines.add(new StudyView.Line("no-op engine" + (isDisturbed ? ", disturbed" : ""), "floor", noop));
+      lines.add(new StudyView.Line(AnswerTable.FLOOR_NAME + (isDisturbed ? ", disturbed" : ""), "floor", noop));
     }
     Ladder ladder = ladders(point.getFirst()).findFirst().orElseThrow();
     if (ladder.percentile() == chart.percentile && lines.stream().anyMatch(line -> !line.points().isEmpty())) {

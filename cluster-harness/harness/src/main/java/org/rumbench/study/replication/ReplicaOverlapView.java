@@ -118,7 +118,7 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
         + withJitter(plain, jittered);
   }
 
-  private static String withJitter(String plainGainers, String jitteredGainers) {
+  static String withJitter(String plainGainers, String jitteredGainers) {
     if (plainGainers.equals(jitteredGainers)) {
       return "with or without jitter.";
     }

@@ -184,7 +184,7 @@ class SplitCellTest {
     assertThat(report).contains("All replicas converged.");
     assertThat(report).containsSubsequence("id=\"answer\"", "With write-all, majority, newest-wins and siblings,",
         "(0, 0, 100 and 100 %)", "id=\"study-partition\"", "on both sides (newest-wins");
-    assertThat(report).containsPattern("Lost writes differs? \\(0, 0, [1-9][0-9]* and 0\\)");
+    assertThat(report).containsPattern("Lost writes differ \\(0, 0, [1-9][0-9]* and 0\\)");
     assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Main side: node-0 and node-1", "written on both");
   }
 

@@ -150,7 +150,9 @@ class PublishedResultsTest {
         .containsPattern("with last-write-wins, best first: bitcask .+?; with siblings it shows no");
     assertThat(shown("quorum-tail").replace('\n', ' '))
         .contains("with jitter it lowers that of every design", "significantly, with or without jitter");
-    assertThat(shown("design-map").replace('\n', ' ')).contains("the excess memory is 3.17 to 3.61 MiB in 12 of ");
+    assertThat(shown("quorum-tail/high-load").replace('\n', ' ')).contains("replica reads per get appear to rise");
+    assertThat(shown("design-map").replace('\n', ' '))
+        .contains("leveled writes the least in 3, wisckey in 2,", "the excess memory is 3.17 to 3.61 MiB in 12 of ");
     assertThat(shown("superseded/reproduce").replace('\n', ' ')).doesNotContain("T = 4 over T = 2 (leveled");
     assertThat(shown("superseded/reproduce-seed-7").replace('\n', ' '))
         .contains("T = 4 over T = 2 (leveled: 0.993 against >= 1.00)");

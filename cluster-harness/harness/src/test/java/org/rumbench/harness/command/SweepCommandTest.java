@@ -105,7 +105,7 @@ class SweepCommandTest {
     ExperimentPlan plan = PlannedRun.of("tour", EXPERIMENTS,
         Map.of("workload.dataBytes", "20MB", "memory.budgetMiB", "16", "sweep.value-bytes", "100,10000")).plan();
 
-    assertThat(PlanText.lines(plan)).contains("sweep: each value of value-bytes. Equal at all points: "
+    assertThat(PlanText.lines(plan)).contains("sweep: one point for each value of value-bytes. Equal at all points: "
         + "data per node (20 MB), memory (16 MiB). Different: records (1,996 to 162,602)");
   }
 
