@@ -144,8 +144,8 @@ class AutomaticBudgetTest {
 
   @ParameterizedTest
   @CsvSource({"workload.spec=INSERTS workload.dataBytes=10MB", "workload.spec=delete workload.dataBytes=8MB",
-    "SMALL workload.dataBytes=8MB memory.sizesMiB=2 target=engine storage=memory workload.preconditioning=0 "
-        + "workload.ycsb.updateproportion=1 workload.overwrites=2 jvm.jitWarmUpSeconds=0 jvm.warmUpSeconds=0"})
+    "SMALL workload.dataBytes=8MB memory.sizesMiB=2 workload.preconditioning=0 workload.ycsb.updateproportion=1 "
+        + "workload.overwrites=2"})
   void bitcaskFitsTheBudgetThatItRaised(String settings) throws IOException, InterruptedException {
     Cell cell = run(settings + " engines=bitcask").getFirst();
 
