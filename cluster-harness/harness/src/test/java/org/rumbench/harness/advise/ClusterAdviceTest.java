@@ -15,6 +15,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.advise.DesignSizing.Cluster;
 import org.rumbench.harness.plan.Engines;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.sim.DeviceModel;
 
 /// A sized cluster grows with its data and its load, and each node stays within its limits.
@@ -29,7 +30,7 @@ class ClusterAdviceTest {
   @Test
   @Tag("deep")
   void moreDataOrLoadNeverNeedsFewerNodesAndNoNodeExceedsALimit() throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Seeds.one(1);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < Integer.getInteger("rounds", 3); round++) {
       int replicas = random.nextInt(1, 6);
