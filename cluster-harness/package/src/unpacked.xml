@@ -54,6 +54,7 @@
         <include>engines/example-rust/*</include>
         <include>engines/example-rust/src/*</include>
         <include>README.md</include>
+        <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
         <include>CITATION.cff</include>
         <include>LICENSE</include>

@@ -2,7 +2,6 @@ package org.rumbench.result;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -51,12 +50,9 @@ public enum GoalFigure {
     return key;
   }
 
-  /// The figure of that name, or of the one it had in earlier releases, such as `write-amplification`; empty when there is
-  /// none.
-  public static Optional<GoalFigure> named(String name) {
-    return Arrays.stream(values())
-        .filter(each -> each.key.equals(name) || each.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(name))
-        .findFirst();
+  /// The figure with that key, if there is one.
+  public static Optional<GoalFigure> named(String key) {
+    return Arrays.stream(values()).filter(each -> each.key.equals(key)).findFirst();
   }
 
   /// Whether it belongs to a phase; the others belong to the cell.

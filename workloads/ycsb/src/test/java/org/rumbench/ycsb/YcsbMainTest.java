@@ -137,7 +137,7 @@ class YcsbMainTest {
   void encodingCaseAndQuotesChangeNothing(long seed) throws IOException {
     Random random = new Random(seed);
     StringBuilder text = new StringBuilder("\ufeffthreadcount=2\nrumbench.cluster.readQuorum=1\n");
-    WorkloadFiles.read("e").properties().forEach((name, value) -> {
+    WorkloadFiles.read("e").forEach((name, value) -> {
       String line = name + " = " + (random.nextBoolean() ? '"' + value + '"' : value + " ");
       boolean isUpperCase = random.nextBoolean() && !value.matches("true|false");
       text.append(isUpperCase ? line.toUpperCase(Locale.ROOT) : line).append(random.nextBoolean() ? "\r\n" : "\n");

@@ -35,7 +35,7 @@ public final class AdHocExperiment {
       String name, Map<String, String> settings, Path directory, Map<String, String> given) {
     YamlValue root = with(PlannedRun.find(name, directory, given).document(), Map.of("group", NAME))
         .mapEntries((field, value) -> field.equals("settings") ? with(value, settings) : value);
-    return ExperimentReader.read(root, "", _ -> {});
+    return ExperimentReader.read(root, _ -> {});
   }
 
   private static PlannedRun withNotice(PlannedRun run, String notice) {
@@ -53,7 +53,7 @@ public final class AdHocExperiment {
     String name = !plan.experiment().sweep().isEmpty() ? "sweep"
         : WorkloadWords.isYcsb(plan.base()) ? "ycsb-" + spec.name() : "workload";
     YamlValue root = with(plan.experiment().document(), Map.of("name", name, "question", question(plan, spec)));
-    ExperimentFile titled = ExperimentReader.read(root, "", _ -> {}).withAgainst(plan.experiment().against())
+    ExperimentFile titled = ExperimentReader.read(root, _ -> {}).withAgainst(plan.experiment().against())
         .withSweep(plan.experiment().sweep());
     return plan.with(titled, plan.notices());
   }

@@ -38,7 +38,6 @@ import org.rumbench.workload.system.WorkloadFiles;
 /// @param goals       bounds on metrics
 /// @param figures     metrics that the report draws first, by name; empty: the usual order
 /// @param answer      what the report's first sentence and chart are about; null: the report chooses
-/// @param notice      what was assumed to read the file, in one line; empty when nothing was
 /// @param lines       line numbers of the top-level fields, the goals and the baselines
 /// @param document    the YAML that it was read from
 public record ExperimentFile(
@@ -56,7 +55,6 @@ public record ExperimentFile(
     List<Goal> goals,
     List<String> figures,
     @Nullable AnswerSpec answer,
-    String notice,
     Map<String, Integer> lines,
     YamlValue document) {
 
@@ -135,12 +133,12 @@ public record ExperimentFile(
 
   ExperimentFile withAgainst(SortedMap<String, String> baselines) {
     return new ExperimentFile(path, name, question, description, designs, assignments, phases, sweep, aliases, points,
-        baselines, goals, figures, answer, notice, lines, document);
+        baselines, goals, figures, answer, lines, document);
   }
 
   ExperimentFile withSweep(SortedMap<String, List<Assignment>> values) {
     return new ExperimentFile(path, name, question, description, designs, assignments, phases, values, aliases, points,
-        against, goals, figures, answer, notice, lines, document);
+        against, goals, figures, answer, lines, document);
   }
 
   /// The designs that are skipped if they are not installed.

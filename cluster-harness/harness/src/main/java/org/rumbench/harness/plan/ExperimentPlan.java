@@ -12,7 +12,6 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.result.Goal;
 import org.rumbench.workload.WorkloadSpec;
-import org.rumbench.workload.system.WorkloadFiles;
 
 /// An experiment with everything decided: its effective settings, and its cells in the order in which they run.
 ///
@@ -44,7 +43,7 @@ public record ExperimentPlan(
   /// The same, with `reader` as the source of each `workload.spec`.
   static ExperimentPlan of(
       ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories,
-      Function<String, WorkloadFiles.Content> reader) {
+      Function<String, Map<String, String>> reader) {
     try {
       ExperimentPlan plan = planned(experiment, given, factories, reader, Optional.empty());
       ExperimentFile rebased = OwnBaseline.of(plan, factories).orElse(experiment);
@@ -57,7 +56,7 @@ public record ExperimentPlan(
 
   private static ExperimentPlan planned(
       ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories,
-      Function<String, WorkloadFiles.Content> reader, Optional<String> onlyDesign) {
+      Function<String, Map<String, String>> reader, Optional<String> onlyDesign) {
     CommandSweep sweep = new CommandSweep(experiment, given, factories);
     if (!sweep.isEmpty()) {
       return sweep.plan((point, swept, across) ->

@@ -11,7 +11,7 @@ import org.rumbench.workload.system.WorkloadFiles;
 /// @param plan      the plan
 /// @param given     the `--set` arguments
 /// @param workloads the workload files that were read, by the value of `workload.spec`; no built-in ones
-public record PlannedRun(ExperimentPlan plan, Map<String, String> given, Map<String, WorkloadFiles.Content> workloads) {
+public record PlannedRun(ExperimentPlan plan, Map<String, String> given, Map<String, Map<String, String>> workloads) {
   /// Plans an experiment that the user named: a path, or a name in `directory`.
   public static PlannedRun of(String nameOrPath, Path directory, Map<String, String> given) {
     return nameOrPath.equals(AdHocExperiment.NAME)
@@ -23,8 +23,8 @@ public record PlannedRun(ExperimentPlan plan, Map<String, String> given, Map<Str
     return of(file, given, spec -> WorkloadSettings.read(file.path(), spec));
   }
 
-  static PlannedRun of(ExperimentFile file, Map<String, String> given, Function<String, WorkloadFiles.Content> reader) {
-    Map<String, WorkloadFiles.Content> workloads = new TreeMap<>();
+  static PlannedRun of(ExperimentFile file, Map<String, String> given, Function<String, Map<String, String>> reader) {
+    Map<String, Map<String, String>> workloads = new TreeMap<>();
     ExperimentPlan plan = ExperimentPlan.of(file, given, Engines.all(),
         spec -> WorkloadFiles.isBuiltIn(spec) ? WorkloadFiles.read(spec) : workloads.computeIfAbsent(spec, reader));
     return new PlannedRun(AdHocExperiment.titled(plan), given, workloads);

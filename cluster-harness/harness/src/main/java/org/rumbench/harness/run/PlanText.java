@@ -459,18 +459,11 @@ public final class PlanText {
     notices.addAll(plan.notices());
     notices.addAll(WriteBuffers.notices(plan.cells()));
     notices.addAll(plan.experiment().goalNotices());
-    if (!plan.experiment().notice().isEmpty()) {
-      notices.add("the experiment file was " + plan.experiment().notice());
-    }
     // The planner has its own notice on the number of threads.
     Set<String> used = Stream.concat(
         Stream.of(Concurrency.THREAD_COUNT), plan.cells().stream().flatMap(OperationText::usedProperties))
         .collect(Collectors.toSet());
     for (PlannedCell cell : plan.cells()) {
-      String read = cell.configuration().texts().getOrDefault(ExperimentPlan.READ, "");
-      if (read.startsWith("read as")) {
-        notices.add("the workload file was " + read);
-      }
       WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
       if (spec.replay() == null && spec.insertCount() < spec.records()) {
         notices.add("reads include records that are not loaded, and return not found");

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.BuildDigest;
@@ -37,6 +39,7 @@ record RunStart(
     PlannedRun planned, String startTime, String commandLine, RecordedRates rates, List<String> notices,
     @Nullable RunOrigin origin, @Nullable Checkpoint checkpoint, boolean hasTails) {
   private static final String RERUN = "notice: rerun of ";
+  private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{7,64}");
   private static final String REPEATS = "run.repeats";
 
   static RunStart of(Home home, String experiment, Map<String, String> given, String commandLine) {
@@ -82,7 +85,17 @@ record RunStart(
     if (!given.containsKey(MemoryBudget.KEY)) {
       notice += changedBudget(planned.plan(), run.record().provenance()).orElse("");
     }
-    return new RunStart(planned, now(), commandLine, rates, List.of(notice), origin, null, false);
+    List<String> notices = new ArrayList<>(List.of(notice));
+    exactRepeat(run.record().provenance(), home.source()).ifPresent(notices::add);
+    return new RunStart(planned, now(), commandLine, rates, notices, origin, null, false);
+  }
+
+  private static Optional<String> exactRepeat(Provenance recorded, Home.Source source) {
+    if (recorded.commit().equals(source.commit()) || !COMMIT.matcher(recorded.commit()).matches()) {
+      return Optional.empty();
+    }
+    return Optional.of("notice: this build plans the run by its own rules; to repeat it exactly, check out "
+        + recorded.commit() + (recorded.isDirty() ? " and restore the run's uncommitted changes" : ""));
   }
 
   /// An automatic budget follows the designs that run, and a record cannot pin one that differs by point.

@@ -249,12 +249,21 @@ class ClusterCommandTest {
   void scriptsMayHaveTheEncodingsOfWorkloadFiles() throws IOException {
     assertThat(cluster("", "put a é\nget a\n")).isZero();
     String expected = told;
-    for (String encoding : List.of("UTF-16LE", "UTF-16BE", "UTF-8", "windows-1252")) {
+    for (String encoding : List.of("UTF-16LE", "UTF-16BE", "UTF-8")) {
       Path file = Files.writeString(directory.resolve("lines.txt"),
-          (encoding.startsWith("UTF") ? "\ufeff" : "") + "put a é\r\nget a\r\n", Charset.forName(encoding));
+          "\ufeffput a é\r\nget a\r\n", Charset.forName(encoding));
       assertThat(execute("cluster", file.toString())).as(encoding).isZero();
       assertThat(told).isEqualTo(expected);
     }
+  }
+
+  @Test
+  void aWordThatCannotBeDecodedIsAMistake() throws IOException {
+    Path file = Files.writeString(
+        directory.resolve("lines.txt"), "put a 1 # é\nput a é\n", Charset.forName("windows-1252"));
+
+    assertThat(execute("cluster", file.toString())).isEqualTo(2);
+    assertThat(told).containsOnlyOnce("save the file as UTF-8").contains("lines.txt line 2: ");
   }
 
   @Test

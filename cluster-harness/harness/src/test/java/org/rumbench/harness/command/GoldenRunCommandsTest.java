@@ -66,6 +66,18 @@ class GoldenRunCommandsTest {
     assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains("size-tiered", "<svg");
   }
 
+  @ParameterizedTest
+  @Tag("deep")
+  @ValueSource(strings = {
+    "repair-cost-4cda4e47", "log-stacking-95ce034d", "larger-than-memory-95ce034d", "quickstart-05ea1bbb"})
+  void aRunOfABuildBetweenReleasesOpens(String name, @TempDir Path directory) throws IOException {
+    Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-" + name + ".zip"), directory);
+
+    assertSucceeds("verify", run);
+    assertSucceeds("report", run);
+    assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains("<svg");
+  }
+
   @Test
   @Tag("deep")
   void aSuiteFromPreparedStoresKeepsItsAmplification(@TempDir Path directory) throws IOException {

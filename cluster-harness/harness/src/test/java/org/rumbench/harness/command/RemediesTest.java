@@ -25,9 +25,9 @@ class RemediesTest {
 
   @Test
   void everyRemedyOfARunCanBeAppendedToItsCommand() throws IOException {
-    for (String name : List.of("quickstart", "superseded/larger-than-memory")) {
-      StoredRun run = Studies.complete(
-          RunStore.load(RunArchive.unpack(CHECKOUT.resolve("results/published/" + name + ".zip"), directory)));
+    for (Path archive : List.of(CHECKOUT.resolve("results/published/quickstart.zip"),
+        Path.of("src/test/resources/golden/packed-larger-than-memory-95ce034d.zip"))) {
+      StoredRun run = Studies.complete(RunStore.load(RunArchive.unpack(archive, directory)));
       String lines = String.join(" ", NextStep.alternatives(run.record(), RunAnswer.of(run.record(), List.of())));
       List<String> remedies = SiteLinks.matches("add (--[^()]+)\\)", lines);
 

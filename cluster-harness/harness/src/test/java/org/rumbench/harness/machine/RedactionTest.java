@@ -20,7 +20,7 @@ class RedactionTest {
         + " -XX:CompilationMode=default -XX:AllocatePrefetchDistance=-1 -Djdk.nio.maxCachedBufferSize=4096";
     assertThat(Redaction.jvmOptions(options)).isEqualTo(options);
     for (String workload : WorkloadFiles.builtIn()) {
-      WorkloadFiles.read(workload).properties().forEach(
+      WorkloadFiles.read(workload).forEach(
           (name, value) -> assertThat(Redaction.setting("workload.ycsb." + name, value)).isEqualTo(value));
     }
     assertThat(Redaction.commandLine("run --set 'pw=a'\\''b c' --set pw=d --set pwx=1", "pw"))

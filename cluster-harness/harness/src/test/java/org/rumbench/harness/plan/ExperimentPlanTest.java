@@ -92,7 +92,7 @@ class ExperimentPlanTest {
         paced: {phases: [warm, max, run], settings: {run.rateOf: reference}}
       goals:
         - {name: fast, point: small, figure: rate, phase: max, atLeast: 1.5}
-        - {name: slim, figure: settled-space, designs: [wisckey], of: value, atMost: 2}
+        - {name: slim, figure: engine-space, designs: [wisckey], of: value, atMost: 2}
       """;
 
   @Test
@@ -145,15 +145,14 @@ class ExperimentPlanTest {
   }
 
   @Test
-  void figuresHaveTheNamesOfTheSummaryInGoalsTooAndTheirOldOnes() throws IOException {
+  void figuresHaveTheNamesOfTheSummaryInGoalsToo() throws IOException {
     ExperimentPlan plan = plan("""
         designs: [leveled, bitcask]
-        figures: [write-amplification, engine-space-peak]
+        figures: [engine-write, engine-space-peak]
         goals:
           - {name: fast, figure: max-throughput, of: value, designs: [leveled], atLeast: 1}
           - {name: prompt, figure: write-p999, phase: max, of: value, designs: [leveled], atMost: 1}
           - {name: slim, figure: engine-space, of: value, designs: [leveled], atMost: 1}
-          - {name: slim, figure: settled-space, of: value, designs: [leveled], atMost: 1}
         """, Map.of());
 
     assertThat(plan.experiment().figures()).containsExactly("engine-write", "engine-space-peak");
@@ -161,7 +160,7 @@ class ExperimentPlanTest {
         .extracting(Goal::figure, Goal::phase, Goal::operation)
         .containsExactly(
             tuple(GoalFigure.RATE, "max", null), tuple(GoalFigure.RESPONSE_P999, "max", "WRITES"),
-            tuple(GoalFigure.SETTLED_SPACE, null, null), tuple(GoalFigure.SETTLED_SPACE, null, null));
+            tuple(GoalFigure.SETTLED_SPACE, null, null));
   }
 
   @Test

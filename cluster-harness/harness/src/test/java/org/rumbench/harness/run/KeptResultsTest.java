@@ -6,7 +6,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,8 +50,7 @@ class KeptResultsTest {
 
   @BeforeEach
   void writeTheExperiment() throws IOException {
-    experiment = 
-        Files.writeString(directory.resolve("small.yaml"), EXPERIMENT, Charset.forName("windows-1252"));
+    experiment = Files.writeString(directory.resolve("small.yaml"), EXPERIMENT);
     out = directory.resolve("runs/small");
   }
 

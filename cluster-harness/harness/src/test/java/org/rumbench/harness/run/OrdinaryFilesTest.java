@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.Engines;
@@ -78,10 +80,21 @@ class OrdinaryFilesTest {
   }
 
   @Test
-  void anAssumedEncodingIsSaid() throws IOException {
-    byte[] saved = ("# für zwei\n" + WORKLOAD).getBytes(Charset.forName("windows-1252"));
-    assertThat(planOf(saved, Map.of())).containsAll(planOf(WORKLOAD))
-        .endsWith("notice: the workload file was read as Windows-1252, because it is not UTF-8");
+  void windows1252IsReadInACommentAndRefusedInAValue() throws IOException {
+    Charset windows = Charset.forName("windows-1252");
+    assertThat(planOf(("# für zwei\n" + WORKLOAD).getBytes(windows), Map.of())).isEqualTo(planOf(WORKLOAD));
+    assertThatThrownBy(() -> planOf(("! für zwei\r\ntable=a #für\r\n" + WORKLOAD).getBytes(windows), Map.of()))
+        .isInstanceOf(UserException.class).hasMessageContainingAll("line 2 ", "save the file as UTF-8");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+    "cluster.maxReadLanes", "memory.fitKeys", "memory.fitValues", "sweep.separately", "workload.zipfLoadedFirst"})
+  void aRetiredSettingIsRefusedWithAPointerToTheChangelog(String key) {
+    assertThatThrownBy(() -> planOf(WORKLOAD.getBytes(StandardCharsets.UTF_8), Map.of(key, "1")))
+        .isInstanceOf(UserException.class)
+        .hasMessageEndingWith("the setting " + key + " no longer exists; leave it out, and see CHANGELOG.md");
+    refusedExperiment(EXPERIMENT.replace("  floor: false\n", "  " + key + ": 1\n"), "CHANGELOG.md");
   }
 
   /// What is asked for on the command line outranks the experiment, in any letter case.
@@ -201,8 +214,16 @@ class OrdinaryFilesTest {
         .getBytes(StandardCharsets.UTF_8))).isEqualTo(plain);
     assertThat(experimentPlan("small.yaml", EXPERIMENT.replace("name: small", "name:").getBytes(StandardCharsets.UTF_8)))
         .as("named after its file").isEqualTo(plain);
-    assertThat(experimentPlan("small.yaml", EXPERIMENT.getBytes(Charset.forName("windows-1252"))))
-        .containsAll(plain).endsWith("notice: the experiment file was read as Windows-1252, because it is not UTF-8");
+  }
+
+  @Test
+  void anExperimentMayHaveWindows1252OnlyInComments() throws IOException {
+    Charset windows = Charset.forName("windows-1252");
+    String ascii = EXPERIMENT.replace("für", "fuer");
+    assertThat(experimentPlan("small.yaml", ascii.replace("false", "false # für").getBytes(windows)))
+        .isEqualTo(experimentPlan("small.yaml", ascii.getBytes(windows)));
+    assertThatThrownBy(() -> experimentPlan("small.yaml", EXPERIMENT.getBytes(windows)))
+        .isInstanceOf(UserException.class).hasMessageContainingAll("line 2: question", "save the file as UTF-8");
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.rumbench.simulation.story;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.rumbench.storage.system.UserText;
 
 /// A line as words, and words as text that a terminal can show.
 ///
@@ -25,6 +26,9 @@ final class Words {
         throw new Mistake("a " + first + " is unmatched: close the quote");
       }
       words.add(line.substring(isQuoted ? at + 1 : at, end));
+      if (UserText.isUndecoded(words.getLast())) {
+        throw new Mistake(shown(words.getLast()) + " " + UserText.UNDECODED);
+      }
       int next = isQuoted ? end + 1 : end;
       at = afterBlanks(line, next);
       if (at == next && at < line.length()) {

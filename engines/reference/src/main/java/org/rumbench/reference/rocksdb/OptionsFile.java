@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.reference.system.UserFile;
 
 /// Parses an OPTIONS file for one column family. Every line counts, belongs to another family, or is refused with an
 /// [IllegalArgumentException].
 final class OptionsFile {
   private static final Pattern HEADING =
       Pattern.compile("\\[\\s*+([\\w/]++)\\s*+(?:[\"\u201c](.*)[\"\u201d])?\\s*+]", Pattern.DOTALL);
-  private static final Pattern COMMENT = Pattern.compile("(?<!\\\\)#");
   private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
   private static final String DEFAULT_FAMILY = "default";
   private static final int MAX_OPTIONS = 2_000;
@@ -51,7 +51,7 @@ final class OptionsFile {
     OptionsFile file = new OptionsFile(familyName);
     int number = 0;
     for (String line : text.lines().toList()) {
-      file.read(COMMENT.split(line, 2)[0], "line " + ++number + " of optionsFile");
+      file.read(UserFile.COMMENT.split(line, 2)[0], "line " + ++number + " of optionsFile");
     }
     if (file.families.isEmpty()) {
       throw new IllegalArgumentException(

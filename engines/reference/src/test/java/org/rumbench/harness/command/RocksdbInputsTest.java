@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -235,6 +236,14 @@ class RocksdbInputsTest {
     Path file = Files.writeString(directory.resolve("my.args"), "\ufeff--set workload.records=many\r\n", UTF_16LE);
 
     assertThat(command("run", experiment("small.yaml"), "--plan", "@" + file)).contains("workload.records", "many");
+  }
+
+  @Test
+  void anArgumentFileMayHaveWindows1252OnlyInComments() throws IOException {
+    Path file = Files.writeString(
+        directory.resolve("my.args"), "--plan # it's für\n--out 'a # für'\n", Charset.forName("windows-1252"));
+
+    assertThat(command("run", "tour", "@" + file)).contains("my.args: line 2 ", "save the file as UTF-8");
   }
 
   private static String command(String... arguments) {

@@ -268,11 +268,22 @@ class UserOptionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM", "windows-1252"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
   void anotherEncodingGivesTheSameOptions(String charset) throws IOException {
     Path file = Files.writeString(directory.resolve("OPTIONS"),
         "# caf\u00e9\n" + Files.readString(DB_BENCH).replace("  ", "\u00a0 "), Charset.forName(charset));
     assertSameAsDbBench(file);
+  }
+
+  @Test
+  void windows1252IsReadInACommentAndRefusedInAValue() throws IOException {
+    Charset windows = Charset.forName("windows-1252");
+    Path file = directory.resolve("OPTIONS");
+    assertSameAsDbBench(Files.writeString(file, Files.readString(DB_BENCH).replace("]\n", "] # café\n"), windows));
+
+    Files.writeString(file, "[DBOptions]\n  wal_dir=café\n", windows);
+    assertThatThrownBy(() -> WrittenOptions.of(Map.of("optionsFile", file.toString())))
+        .hasMessageContainingAll("optionsFile", "line 2 ", "save the file as UTF-8");
   }
 
   static Stream<UnaryOperator<String>> layouts() {

@@ -49,9 +49,8 @@ public final class MetricCatalogue {
         .flatMap(study -> study.metrics().stream()).map(each -> Metric.stored(each.metric())).distinct().toList();
   }
 
-  /// The metric with that key or an alias of it, such as `write-amplification`, or a labelled variant of a study's.
-  public static Optional<Metric> find(List<Metric> metrics, String name) {
-    String key = GoalFigure.named(name).map(GoalFigure::key).orElse(name);
+  /// The metric with that key, or a labelled variant of a study's.
+  public static Optional<Metric> find(List<Metric> metrics, String key) {
     int at = key.indexOf(MetricSpec.LABEL);
     return metrics.stream().filter(metric -> metric.key().equals(key)).findFirst()
         .or(() -> at < 0

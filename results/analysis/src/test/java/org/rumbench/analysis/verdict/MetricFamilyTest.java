@@ -19,13 +19,13 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunJson;
 import org.rumbench.result.RunRecord;
 
-/// Two names of one value are judged alike, in a published run with gets and scans.
+/// Two names of one value are judged alike, in eight cells of a run of `read-cost`, with gets and scans.
 class MetricFamilyTest {
   private static RunRecord run;
 
   @BeforeAll
   static void read() throws IOException {
-    try (ZipFile zip = new ZipFile("../published/superseded/read-cost.zip")) {
+    try (ZipFile zip = new ZipFile("src/test/resources/gets-and-scans.zip")) {
       byte[] json = zip.getInputStream(zip.getEntry("run.json")).readAllBytes();
       run = RunJson.read(new String(json, StandardCharsets.UTF_8));
     }
