@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.store.Stores;
 
@@ -14,7 +15,7 @@ import org.rumbench.store.Stores;
 final class DesignOptions {
   private static final String PROPERTY = "rumbench.";
   /// Starts the JVM flag of each.
-  static final String FLAG = "-D" + PROPERTY + Settings.ENGINE_PREFIX;
+  static final String FLAG = "-D" + PROPERTY + KeyNames.ENGINE_PREFIX;
 
   private DesignOptions() {}
 
@@ -25,21 +26,21 @@ final class DesignOptions {
     for (String argument : arguments) {
       String[] parts = argument.split("=", 2);
       UserException.require(parts.length == 2, "--set " + argument + ": write it as engine.DESIGN.OPTION=VALUE");
-      String key = (parts[0].contains(".") ? "" : Settings.SHARED_PREFIX) + parts[0].strip();
-      UserException.require(key.startsWith(Settings.ENGINE_PREFIX),
+      String key = (parts[0].contains(".") ? "" : KeyNames.SHARED_PREFIX) + parts[0].strip();
+      UserException.require(key.startsWith(KeyNames.ENGINE_PREFIX),
           "--set " + key + ": micro takes only engine options; ./rumbench engines --options lists them");
       String text = catalogue.checked(key, parts[1], "--set " + parts[0]);
       UserException.require(catalogue.withoutShared(Map.of(key, text), List.copyOf(designs)).keySet().stream()
-              .anyMatch(own -> designs.stream().anyMatch(design -> Settings.concerns(own, design))),
+              .anyMatch(own -> designs.stream().anyMatch(design -> KeyNames.concerns(own, design))),
           "--set " + parts[0] + ": no selected design has this option; add one with --engines");
       given.put(key, text);
     }
     Map<String, String> options = new TreeMap<>();
     for (String design : given.isEmpty() ? List.<String>of() : designs) {
       Map<String, String> own = catalogue.withoutShared(given, List.of(design));
-      own.keySet().removeIf(key -> !Settings.concerns(key, design));
+      own.keySet().removeIf(key -> !KeyNames.concerns(key, design));
       options.putAll(own);
-      own.put(Settings.TARGET, "engine");
+      own.put(KeyNames.TARGET, "engine");
       var _ = Stores.setup(design, catalogue, own, "--set ");
     }
     return options.entrySet().stream().map(each -> "-D" + PROPERTY + each).toList();
@@ -49,7 +50,7 @@ final class DesignOptions {
   static Map<String, String> of(String design) {
     Map<String, String> settings = new TreeMap<>();
     System.getProperties().stringPropertyNames().stream()
-        .filter(name -> name.startsWith(PROPERTY + Settings.ENGINE_PREFIX + design + "."))
+        .filter(name -> name.startsWith(PROPERTY + KeyNames.ENGINE_PREFIX + design + "."))
         .forEach(name -> settings.put(name.substring(PROPERTY.length()), System.getProperty(name)));
     return settings;
   }

@@ -7,11 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PlanExtension;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Makes the cost models known to the planner, for the time, the disk space and the open files of large cells.
@@ -27,9 +26,8 @@ public final class CostPlanning implements PlanExtension {
   }
 
   @Override
-  public Optional<Costs> costs(PlannedCell cell) {
-    Configuration settings = cell.configuration();
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+  public Optional<Costs> costs(String design, Configuration settings) {
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     double nodeBytes = spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings);
     if (nodeBytes < MIN_NODE_BYTES || spec.replay() != null || settings.target().isExternal()) {
       return Optional.empty();
@@ -38,8 +36,8 @@ public final class CostPlanning implements PlanExtension {
     Configuration unseeded = settings.with(Map.of("workload.seed", "0"));
     double overwrites = Math.clamp(settings.doubleOf("workload.overwrites"), 1, WorkloadProfile.MAX_OVERWRITES);
     Configuration resolvable = settings.with(Map.of("workload.overwrites", Double.toString(overwrites)));
-    return known.computeIfAbsent(List.of(cell.design(), unseeded.texts()), _ -> SizeForecast.costs(
-        Engines.named(cell.design(), settings), settings, WorkloadProfile.of(resolvable), nodeBytes,
+    return known.computeIfAbsent(List.of(design, unseeded.texts()), _ -> SizeForecast.costs(
+        Engines.named(design, settings), settings, WorkloadProfile.of(resolvable), nodeBytes,
         (double) MemoryBudget.bytes(settings)));
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.storage.sim.DeviceModel;
 
 /// The device and the replication of a question. They are resolved as for a simulated cluster, and the scale model,
@@ -30,9 +30,9 @@ public record Deployment(Map<String, String> given, Configuration resolved) {
     }
     settings.keySet().removeAll(given.keySet());
     // A file of `calibrate` has it.
-    settings.remove(Settings.TARGET, SIMULATED);
+    settings.remove(KeyNames.TARGET, SIMULATED);
     Map<String, String> simulated = new TreeMap<>(given);
-    simulated.putAll(Map.of(Settings.TARGET, SIMULATED, "workload.records", Long.toString(Scale.MIN_RECORDS)));
+    simulated.putAll(Map.of(KeyNames.TARGET, SIMULATED, "workload.records", Long.toString(Scale.MIN_RECORDS)));
     String replicas = given.getOrDefault(REPLICAS, "");
     if (replicas.matches("[1-9][0-9]*")) {
       simulated.put("cluster.nodes", replicas);

@@ -8,7 +8,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.KeyNames;
 
 /// Finds the given engine options that no cost model reads, by trying other values. A list could go out of date.
 final class IgnoredOptions {
@@ -28,8 +28,8 @@ final class IgnoredOptions {
     boolean isTried = false;
     for (EngineFactory design : real.question().modelledDesigns()) {
       for (OptionSpec option : design.options()) {
-        if (!key.equals(Settings.SHARED_PREFIX + option.name())
-            && !key.equals(Settings.ENGINE_PREFIX + design.name() + "." + option.name())) {
+        if (!key.equals(KeyNames.SHARED_PREFIX + option.name())
+            && !key.equals(KeyNames.ENGINE_PREFIX + design.name() + "." + option.name())) {
           continue;
         }
         if (isRead(design, option, real) || isRead(design, option, deep)) {

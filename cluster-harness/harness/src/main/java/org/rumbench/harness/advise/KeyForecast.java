@@ -13,8 +13,8 @@ import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.CellScript.Kind;
 import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.KeyNames;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.Trend;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.workload.OperationType;
@@ -39,7 +39,7 @@ public record KeyForecast(double loadWrite, double write, double space) {
 
   /// For the load and the warm-up of a run with these settings. `onProgress` runs now and then.
   public static KeyForecast of(EngineFactory design, Configuration settings, Runnable onProgress) {
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     WorkloadProfile workload = WorkloadProfile.of(settings);
     CellScript script = workload.script();
     if (spec.queue().hasBatches()) {
@@ -112,7 +112,7 @@ public record KeyForecast(double loadWrite, double write, double space) {
     private long writes;
 
     Simulation(EngineFactory design, Configuration settings, DataProfile data, WrittenKeys keys) {
-      Map<String, String> options = settings.under(Settings.ENGINE_PREFIX + design.name() + ".");
+      Map<String, String> options = settings.under(KeyNames.ENGINE_PREFIX + design.name() + ".");
       if (!options.getOrDefault("compression", "none").equals("none")) {
         throw new IllegalArgumentException("compression cannot be simulated on keys; unset it");
       }

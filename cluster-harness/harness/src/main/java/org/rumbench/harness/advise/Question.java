@@ -15,8 +15,8 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.MemoryBudget;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.SpaceLadders;
 import org.rumbench.storage.sim.DeviceModel;
 import org.rumbench.workload.WorkloadSpec;
@@ -78,7 +78,7 @@ public record Question(
   /// Reads the workload at its largest size, since the few records of the plan may be fewer than one batch.
   private static boolean hasBatches(Map<String, String> given) {
     Map<String, String> settings = new TreeMap<>(given);
-    settings.keySet().removeIf(key -> !key.startsWith(Settings.YCSB_PREFIX) && !key.equals("workload.keyBytes"));
+    settings.keySet().removeIf(key -> !key.startsWith(KeyNames.YCSB_PREFIX) && !key.equals("workload.keyBytes"));
     settings.put("workload.records", Long.toString(WorkloadSpec.MAX_RECORDS));
     try {
       return WorkloadFiles.load(given.getOrDefault("workload.spec", "a"), settings).queue().hasBatches();
@@ -149,8 +149,8 @@ public record Question(
   /// Without the steps that would replace a given option.
   private List<Map<String, String>> open(EngineFactory design, Collection<Map<String, String>> steps) {
     return steps.stream()
-        .filter(step -> step.keySet().stream().noneMatch(option -> given.containsKey(Settings.SHARED_PREFIX + option)
-            || given.containsKey(Settings.ENGINE_PREFIX + design.name() + "." + option)))
+        .filter(step -> step.keySet().stream().noneMatch(option -> given.containsKey(KeyNames.SHARED_PREFIX + option)
+            || given.containsKey(KeyNames.ENGINE_PREFIX + design.name() + "." + option)))
         .toList();
   }
 

@@ -9,9 +9,9 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.MemoryBudget;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.workload.WorkloadSpec;
 
 /// The cost models for a cell's workload, options and ratio of memory to data, at any size.
@@ -20,7 +20,7 @@ public final class SizeForecast {
 
   /// The forecast of each metric of the warm-up; empty if no cost model covers the design with these options.
   public static Map<Metric, Double> of(EngineFactory design, Configuration settings, double dataBytes) {
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     WorkloadProfile workload = WorkloadProfile.of(settings);
     Map<Metric, Double> values = new HashMap<>();
     if (MemoryBudget.bytes(settings) > 0 && workload.hasFixedKeys()) {
@@ -38,7 +38,7 @@ public final class SizeForecast {
     }
     try {
       return Optional.of(workload.costs(model,
-          EngineOptions.of(design.options(), settings.under(Settings.ENGINE_PREFIX + design.name() + ".")),
+          EngineOptions.of(design.options(), settings.under(KeyNames.ENGINE_PREFIX + design.name() + ".")),
           Math.round(dataBytes / workload.recordBytes()), memoryBytes));
     } catch (IllegalArgumentException notCovered) {
       return Optional.empty();

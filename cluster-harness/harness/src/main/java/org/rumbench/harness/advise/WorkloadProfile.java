@@ -13,8 +13,8 @@ import org.rumbench.engine.cost.Traffic;
 import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.CellScript.Kind;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.MethodChoice;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
@@ -32,7 +32,7 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
   /// For the warm-up of a cell with these settings, scaled to any number of records.
   static WorkloadProfile of(Configuration settings) {
     CellScript script = new MethodChoice(settings, List.of()).script();
-    return new WorkloadProfile(ExperimentPlan.workload(settings), script, false);
+    return new WorkloadProfile(WorkloadSettings.workload(settings), script, false);
   }
 
   /// The models start from a fresh load, so writes and mean space are taken without the ageing.

@@ -15,6 +15,7 @@ import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.WorkloadSettings;
 
 /// Consecutive [UntimedCells] of a plan, which run side by side. Either all are simulated or none is.
 ///
@@ -100,7 +101,7 @@ public record Batch(List<PlannedCell> cells, List<PlannedCell> sharing, List<Pla
   private static long processMib(PlannedCell cell) {
     Configuration settings = cell.configuration();
     boolean isUnbounded = MemoryBudget.bytes(settings) == 0 && Engines.named(cell.design(), settings).isOutside();
-    return JvmMemory.localMib(cell) + (isUnbounded ? ExperimentPlan.workload(settings).loadedBytes() >> 20 : 0);
+    return JvmMemory.localMib(cell) + (isUnbounded ? WorkloadSettings.workload(settings).loadedBytes() >> 20 : 0);
   }
 
   /// About how many times as fast it is as its cells' forecasts together. Those of simulated cells assume two at once.

@@ -9,10 +9,10 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.Forecast;
 import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.TraceSettings;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.ForecastFigure;
@@ -31,7 +31,7 @@ final class CellForecast {
   static CellResult beside(CellResult result, CellRequest order) {
     Cell cell = result.cell();
     boolean isForecast = order.role() == PlannedCell.Role.MEASURE && cell.target().equals("engine")
-        && !TraceSettings.isOn(order.settings()) && ExperimentPlan.workload(order.settings()).ttlMillis() == 0
+        && !TraceSettings.isOn(order.settings()) && WorkloadSettings.workload(order.settings()).ttlMillis() == 0
         && cell.phases().stream().filter(phase -> !phase.name().equals(Phase.LOAD))
             .flatMap(phase -> phase.operations().stream())
             .allMatch(each -> OVERWRITING.contains(each.operation()));
@@ -56,7 +56,7 @@ final class CellForecast {
   private static Optional<Forecast> forecast(CellRequest order, DataProfile data) {
     EngineFactory factory = Engines.named(order.design(), order.settings());
     EngineOptions options = EngineOptions.of(
-        factory.options(), order.settings().under(Settings.ENGINE_PREFIX + order.design() + "."));
+        factory.options(), order.settings().under(KeyNames.ENGINE_PREFIX + order.design() + "."));
     return factory.forecast(options, data);
   }
 

@@ -11,7 +11,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
@@ -75,7 +75,7 @@ final class FailureReason {
     String text = said;
     for (OptionSpec option : factory.options()) {
       text = text.replaceAll("(?<![\\w.])" + Pattern.quote(option.name()) + "(?= = )",
-          Matcher.quoteReplacement(Settings.ENGINE_PREFIX + factory.name() + "." + option.name()));
+          Matcher.quoteReplacement(KeyNames.ENGINE_PREFIX + factory.name() + "." + option.name()));
     }
     return text;
   }

@@ -13,6 +13,7 @@ import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PlanExtension;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.AnswerSpec;
 import org.rumbench.study.Studies;
 
@@ -70,7 +71,7 @@ public final class UntimedCells {
     if (cell.script().warmUp().isEmpty() || cell.script().forcesFlushes()) {
       return Optional.of("without a phase that pauses for compaction, counts depend on the machine's speed");
     }
-    if (ExperimentPlan.workload(settings).hasTtls()) {
+    if (WorkloadSettings.workload(settings).hasTtls()) {
       return Optional.of("records expire by the machine's clock");
     }
     if (Emulation.isOn(settings) || !NodeDirectories.roots(settings).isEmpty()) {

@@ -29,9 +29,9 @@ import org.rumbench.harness.advise.Question;
 import org.rumbench.harness.advise.TraceFit;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.DeviceSettings;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.WorkloadOptions;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -271,7 +271,7 @@ final class AdviseCommand implements Callable<Integer> {
     double memoryBytes = size("--memory", memory, "1MiB", "64TiB");
     double diskBytes = disk == null ? Double.POSITIVE_INFINITY : size("--disk", disk, "1MB", MAX_DATA);
     Question question = Question.of(dataBytes, memoryBytes, diskBytes, given, notes);
-    if (reads != null && ExperimentPlan.workload(question.plan().base()).mix().shareOf(OperationType.READ) == 1) {
+    if (reads != null && WorkloadSettings.workload(question.plan().base()).mix().shareOf(OperationType.READ) == 1) {
       // The workload has no other operation that could take the rest.
       given.putIfAbsent(YCSB + "updateproportion",
           BigDecimal.ONE.subtract(new BigDecimal(WorkloadOptions.share(reads))).toPlainString());

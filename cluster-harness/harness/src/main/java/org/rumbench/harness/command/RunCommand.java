@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.AdHocExperiment;
-import org.rumbench.harness.plan.Variants;
+import org.rumbench.harness.plan.MethodKeys;
 import org.rumbench.harness.run.ExperimentRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,7 +60,7 @@ final class RunCommand extends MeasuringCommand {
   Map<String, String> implied() {
     Map<String, String> settings = new TreeMap<>(setup.settings());
     if (measuresVariants) {
-      settings.put(Variants.SETTING.name(), "true");
+      settings.put(MethodKeys.WHAT_IF.name(), "true");
     }
     return settings;
   }
@@ -91,7 +91,7 @@ final class RunCommand extends MeasuringCommand {
   }
 
   private String experiment(Map<String, String> given) {
-    if (experiment == null && Set.of("jvm.recording", Variants.SETTING.name()).containsAll(given.keySet())) {
+    if (experiment == null && Set.of("jvm.recording", MethodKeys.WHAT_IF.name()).containsAll(given.keySet())) {
       throw new UserException("Missing required parameter: 'EXPERIMENT', or --workload (./rumbench help run)");
     }
     return experiment == null ? AdHocExperiment.NAME : experiment;

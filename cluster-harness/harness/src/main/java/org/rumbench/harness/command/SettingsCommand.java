@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
@@ -30,7 +31,7 @@ final class SettingsCommand implements Runnable {
   private static final int MAX_INDENT = 56;
   private static final Comparator<String> GROUP_ORDER =
       Comparator.comparing((String group) -> !group.equals(GENERAL))
-          .thenComparing(group -> group.startsWith(Settings.ENGINE_PREFIX))
+          .thenComparing(group -> group.startsWith(KeyNames.ENGINE_PREFIX))
           .thenComparing(Comparator.naturalOrder());
 
   /// Listed by default.
@@ -38,7 +39,7 @@ final class SettingsCommand implements Runnable {
       "data.dir", "memory.budgetMiB", "plugins.path", "cluster.nodes", "cluster.replicas", "cluster.readQuorum",
       "cluster.writeQuorum", "cluster.quorum", "version.mode", "max.seconds", "run.rate", "run.seconds", "run.repeats",
       "workload.spec", "workload.records", "workload.dataBytes", "workload.distribution", "workload.zipf",
-      "workload.seed", "workload.trace", Settings.YCSB_PREFIX + "<property>", Settings.SHARED_PREFIX + "<option>");
+      "workload.seed", "workload.trace", KeyNames.YCSB_PREFIX + "<property>", KeyNames.SHARED_PREFIX + "<option>");
 
   @Option(names = "--all", description = "List all settings instead of the common ones. A WORD always searches all.")
   private boolean isAll;
@@ -75,9 +76,9 @@ final class SettingsCommand implements Runnable {
   /// All settings by key prefix: keys without one first, the options of `engines` last.
   static SortedMap<String, List<Setting>> groups(List<EngineFactory> engines) {
     List<Setting> all = new ArrayList<>(Settings.of(engines, List.of(PhasePlan.max(), PhasePlan.run())).all());
-    all.add(new Setting(Settings.YCSB_PREFIX + "<property>", Setting.Kind.TEXT, "", List.of(),
+    all.add(new Setting(KeyNames.YCSB_PREFIX + "<property>", Setting.Kind.TEXT, "", List.of(),
         "any property of YCSB's CoreWorkload; the value size is fieldcount times fieldlength"));
-    all.add(new Setting(Settings.SHARED_PREFIX + "<option>", Setting.Kind.TEXT, "", List.of(),
+    all.add(new Setting(KeyNames.SHARED_PREFIX + "<option>", Setting.Kind.TEXT, "", List.of(),
         "an option of every design that has it"));
     SortedMap<String, List<Setting>> groups = new TreeMap<>(GROUP_ORDER);
     all.forEach(setting -> groups.computeIfAbsent(group(setting.key()), group -> new ArrayList<>()).add(setting));
@@ -91,7 +92,7 @@ final class SettingsCommand implements Runnable {
   }
 
   private static String group(String key) {
-    int dot = key.indexOf('.', key.startsWith(Settings.ENGINE_PREFIX) ? Settings.ENGINE_PREFIX.length() : 0);
+    int dot = key.indexOf('.', key.startsWith(KeyNames.ENGINE_PREFIX) ? KeyNames.ENGINE_PREFIX.length() : 0);
     return dot < 0 ? GENERAL : key.substring(0, dot);
   }
 

@@ -19,7 +19,7 @@ import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Transitions;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.ExternalEngines;
+import org.rumbench.harness.plan.ExternalModule;
 import org.rumbench.harness.plan.NodeSettings;
 import org.rumbench.harness.plan.TopologySettings;
 
@@ -137,7 +137,7 @@ final class Bootstrap {
     NodeSettings settings = inherited.with(given);
     inherited.checkSameCluster(settings, "the cluster");
     settings.texts().forEach((key, text) -> {
-      if (ExternalEngines.namesFile(key) && !text.equals("-") && !given.containsKey(key)) {
+      if (ExternalModule.namesFile(key) && !text.equals("-") && !given.containsKey(key)) {
         throw new UserException("the seed sets " + key + ", which is never taken from another node; give yours with --set");
       }
     });

@@ -17,7 +17,7 @@ final class AcrossPoints {
 
   AcrossPoints(ExperimentFile experiment) {
     this.hasExternalTarget = Stream.concat(experiment.assignments().stream(), experiment.varied())
-        .flatMap(each -> Stream.ofNullable(experiment.expanded(Map.of(each.key(), each.text())).get(Settings.TARGET)))
+        .flatMap(each -> Stream.ofNullable(experiment.expanded(Map.of(each.key(), each.text())).get(KeyNames.TARGET)))
         .anyMatch(target -> TargetKind.of(target.strip().toLowerCase(Locale.ROOT)).isExternal());
   }
 

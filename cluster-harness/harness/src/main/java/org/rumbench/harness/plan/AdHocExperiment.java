@@ -49,7 +49,7 @@ public final class AdHocExperiment {
     if (!plan.experiment().group().equals(NAME)) {
       return plan;
     }
-    WorkloadSpec spec = ExperimentPlan.workload(plan.base());
+    WorkloadSpec spec = WorkloadSettings.workload(plan.base());
     String name = !plan.experiment().sweep().isEmpty() ? "sweep"
         : WorkloadWords.isYcsb(plan.base()) ? "ycsb-" + spec.name() : "workload";
     YamlValue root = with(plan.experiment().document(), Map.of("name", name, "question", question(plan, spec)));
@@ -74,7 +74,7 @@ public final class AdHocExperiment {
     }
     long nodes = settings.longOf(ClusterSize.NODES);
     String target = nodes == 1 ? "one node" : "%s nodes (N=%s, R=%s, W=%s)".formatted(nodes,
-        settings.text(ClusterSize.REPLICAS), settings.text(ClusterSize.READ), settings.text(ClusterSize.WRITE));
+        settings.text(ClusterSize.REPLICAS), settings.text(Levels.READ), settings.text(Levels.WRITE));
     return "What does %s cost under %s, on %s?"
         .formatted(designs, workload, settings.target().isBare() ? "a single engine" : target);
   }

@@ -11,6 +11,9 @@ import java.util.TreeMap;
 /// @param layer  its precedence
 /// @param origin file and line, or the `--set` argument, for messages
 public record Assignment(String key, String text, Layer layer, String origin) {
+  /// Starts the origin of a value that the command line sweeps.
+  static final String SWEEP_OPTION = "--sweep ";
+
   /// Where a value comes from, from the lowest precedence to the highest.
   public enum Layer {
     /// A field of a phase.

@@ -1,5 +1,8 @@
 package org.rumbench.harness.plan;
 
+import static org.rumbench.harness.plan.Levels.READ;
+import static org.rumbench.harness.plan.Levels.WRITE;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +13,6 @@ import org.rumbench.harness.plan.Assignment.Layer;
 final class ClusterSize {
   static final String NODES = "cluster.nodes";
   static final String REPLICAS = "cluster.replicas";
-  static final String READ = "cluster.readQuorum";
-  static final String WRITE = "cluster.writeQuorum";
 
   private ClusterSize() {}
 

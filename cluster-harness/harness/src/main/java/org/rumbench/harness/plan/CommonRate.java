@@ -3,12 +3,10 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Goal;
 import org.rumbench.result.StudyResult;
 
 /// Offered rates that are equal for all designs and repeats of a sweep point: fractions of one base rate.
@@ -35,15 +33,6 @@ public final class CommonRate {
       .with(Key.Trait.SWITCH);
 
   private CommonRate() {}
-
-  /// What the cells that share a base rate have in common.
-  public static Map<String, String> group(PlannedCell cell) {
-    Map<String, String> group = new TreeMap<>(cell.point());
-    if (ACROSS_POINTS.in(cell.configuration())) {
-      group.remove(Goal.POINT);
-    }
-    return group;
-  }
 
   /// The rate that a study has chosen, under the `name` of its observation.
   public static Optional<Double> ofStudy(Stream<Map<String, Double>> observations, String name) {

@@ -85,7 +85,7 @@ final class Conditions {
 
   /// The caches and write buffers that were set for a design, and are larger than its whole budget.
   private static List<Asked> beyondBudget(PlannedPoint point, String design) {
-    String prefix = Settings.ENGINE_PREFIX + design + ".";
+    String prefix = KeyNames.ENGINE_PREFIX + design + ".";
     EngineOptions options = new EngineOptions(point.configuration().under(prefix));
     long budgetBytes = MemoryBudget.bytes(point.configuration());
     return Stream.of("blockCacheBytes", "blobCacheBytes", DataSize.WRITE_BUFFER)
@@ -100,17 +100,17 @@ final class Conditions {
     if (!alone.isSet(WorkloadSettings.SPEC)) {
       return askedMix(point).stream().map(mix -> new Asked(Aspect.MIX, mix, "")).toList();
     }
-    WorkloadSpec spec = ExperimentPlan.workload(alone.current());
+    WorkloadSpec spec = WorkloadSettings.workload(alone.current());
     Map<Aspect, String> remedies = new EnumMap<>(Aspect.class);
     if (!ReferenceBatch.SETTING.isOn(point.configuration())) {
       remedies.put(Aspect.MIX, "");
     }
     remedies.put(Aspect.KEYS, WorkloadSettings.DISTRIBUTION + "=file");
-    if (alone.current().texts().containsKey(ExperimentPlan.READ)) {
+    if (alone.current().texts().containsKey(WorkloadSettings.READ)) {
       remedies.put(Aspect.VALUE_SIZE, "");
       remedies.put(Aspect.KEY_SIZE, "workload.keyBytes=0");
     }
-    if (alone.isOfWorkloadFile(WorkloadSettings.RECORDS) && !DataSize.BYTES.isOn(alone.current())) {
+    if (alone.isOfWorkloadFile(WorkloadSettings.RECORDS) && !WorkloadSettings.DATA_BYTES.isOn(alone.current())) {
       remedies.put(Aspect.RECORDS, WorkloadSettings.RECORDS + "=" + spec.records()
           + WorkloadSettings.PARTIAL_LOAD.stream().filter(alone::isOfWorkloadFile).sorted()
               .map(key -> " --set " + key + "=" + alone.current().text(key)).collect(Collectors.joining()));

@@ -26,7 +26,7 @@ public record Configuration(SortedMap<String, String> texts) {
 
   /// The kind of the system under test.
   public TargetKind target() {
-    return TargetKind.of(text(Settings.TARGET));
+    return TargetKind.of(text(KeyNames.TARGET));
   }
 
   /// A whole number.

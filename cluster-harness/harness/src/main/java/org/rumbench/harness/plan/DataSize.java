@@ -1,5 +1,7 @@
 package org.rumbench.harness.plan;
 
+import static org.rumbench.harness.plan.WorkloadSettings.DATA_BYTES;
+
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,14 +24,10 @@ import org.rumbench.workload.WorkloadSpec;
 public final class DataSize {
   /// The option that gives the size of a design's write buffer.
   public static final String WRITE_BUFFER = "memtableBytes";
-  /// Live data of each node.
-  public static final Key<Long> BYTES = Key.count("workload.dataBytes", 0,
-      "live keys and values of each node; decides workload.records, unless that is set with the same precedence or a "
-          + "higher one; 0: off");
   static final Key<Boolean> FILL_TREE = Key.bool("workload.fillTree", false,
       "choose workload.records so that the data of each node are twice the base level, eight write buffers and four "
-          + "times the cache of every design at every point, unless records or " + BYTES + " are set");
-  static final List<Key<?>> SETTINGS = List.of(BYTES, FILL_TREE);
+          + "times the cache of every design at every point, unless records or " + DATA_BYTES + " are set");
+  static final List<Key<?>> SETTINGS = List.of(DATA_BYTES, FILL_TREE);
 
   /// Then a slice of the usual warm-up fills a write buffer more than twice.
   private static final int WRITE_BUFFERS = 8;
@@ -46,23 +44,23 @@ public final class DataSize {
 
   private DataSize() {}
 
-  /// Derives the records of [#BYTES]. Refuses less than one.
+  /// Derives the records of [WorkloadSettings#DATA_BYTES]. Refuses less than one.
   static void deriveFromBytes(PointSettings point) {
     Configuration settings = point.current();
-    if (!BYTES.isOn(settings) || hasRecordsAboveBytes(point) || TraceSettings.isOn(settings)) {
+    if (!DATA_BYTES.isOn(settings) || hasRecordsAboveBytes(point) || TraceSettings.isOn(settings)) {
       return;
     }
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     long recordBytes = spec.meanRecordBytes();
-    BYTES.require(BYTES.in(settings) >= recordBytes, settings,
+    DATA_BYTES.require(DATA_BYTES.in(settings) >= recordBytes, settings,
         String.format(Locale.ROOT, "one record has %,d bytes; give more, with a unit, such as 20MB", recordBytes));
-    deriveRecords(point, Rule.DATA_BYTES, (double) BYTES.in(settings));
+    deriveRecords(point, Rule.DATA_BYTES, (double) DATA_BYTES.in(settings));
   }
 
-  /// Whether the number of records is set in the layer of [#BYTES], or in a higher one.
+  /// Whether the number of records is set in the layer of [WorkloadSettings#DATA_BYTES], or in a higher one.
   static boolean hasRecordsAboveBytes(PointSettings point) {
     return Stream.of(Layer.values())
-        .allMatch(layer -> !point.isSet(BYTES.name(), layer) || point.isSet(WorkloadSettings.RECORDS, layer));
+        .allMatch(layer -> !point.isSet(DATA_BYTES.name(), layer) || point.isSet(WorkloadSettings.RECORDS, layer));
   }
 
   /// Derives the records of [#FILL_TREE]: those of `commonBytes`, or if that is 0, those that fill the tree of each
@@ -90,7 +88,7 @@ public final class DataSize {
   }
 
   private static void deriveRecords(PointSettings point, Rule rule, double nodeBytes) {
-    WorkloadSpec spec = ExperimentPlan.workload(point.current());
+    WorkloadSpec spec = WorkloadSettings.workload(point.current());
     double recordBytes = (double) spec.meanRecordBytes();
     long records = (long) Math.ceil(nodeBytes * MemoryBudget.nodesPerCopy(point.current()) / recordBytes);
     point.dropFromWorkloadFile(WorkloadSettings.PARTIAL_LOAD);
@@ -120,12 +118,12 @@ public final class DataSize {
 
   /// Says so if a run that gives advice on an external engine's options has data that its cache can mostly hold.
   public static Optional<String> cachedData(String name, Configuration settings) {
-    if (!(FILL_TREE.in(settings) || Variants.SETTING.in(settings)) || settings.target().isExternal()) {
+    if (!(FILL_TREE.in(settings) || MethodKeys.WHAT_IF.in(settings)) || settings.target().isExternal()) {
       return Optional.empty();
     }
     EngineFactory design = Engines.named(name, settings);
     double cacheBytes = design.isOutside() ? cacheBytes(StoreSettings.effectiveOptions(design, settings)) : 0;
-    double nodeBytes = ExperimentPlan.workload(settings).loadedBytes() / MemoryBudget.nodesPerCopy(settings);
+    double nodeBytes = WorkloadSettings.workload(settings).loadedBytes() / MemoryBudget.nodesPerCopy(settings);
     return cacheBytes <= MAX_CACHED_SHARE * nodeBytes ? Optional.empty() : Optional.of(String.format(Locale.ROOT,
         "its cache has %,.1f MB for %,.1f MB of data, so its reads hold only for a cached database; "
             + "set --data %.0fMB, or lower blockCacheBytes",

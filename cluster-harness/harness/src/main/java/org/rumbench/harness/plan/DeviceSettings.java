@@ -120,16 +120,6 @@ public final class DeviceSettings {
         isCloud(settings) ? (long) Math.ceil(1e6 * BURST.in(settings)) : 0);
   }
 
-  /// Whether any cell runs on token buckets.
-  static boolean hasBurst(ExperimentPlan plan) {
-    return plan.cells().stream().map(PlannedCell::configuration).anyMatch(each -> isCloud(each) && BURST.isOn(each));
-  }
-
-  /// Whether any cell bounds the write-back of a whole device.
-  static boolean hasTotalDepth(ExperimentPlan plan) {
-    return plan.cells().stream().map(PlannedCell::configuration).anyMatch(each -> isOn(each) && TOTAL_DEPTH.isOn(each));
-  }
-
   /// The preset that the device follows: `cloud` without a burst is `single-queue`.
   public static String name(Configuration settings) {
     return isCloud(settings) && !BURST.isOn(settings) ? SINGLE_QUEUE : PRESET_KEY.in(settings);
@@ -141,7 +131,7 @@ public final class DeviceSettings {
     return device.equals(CLOUD) && Key.isOff(recorded.getOrDefault(BURST.name(), "0")) ? SINGLE_QUEUE : device;
   }
 
-  private static boolean isCloud(Configuration settings) {
+  static boolean isCloud(Configuration settings) {
     return PRESET_KEY.in(settings).equals(CLOUD);
   }
 

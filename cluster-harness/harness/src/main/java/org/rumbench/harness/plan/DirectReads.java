@@ -11,8 +11,6 @@ import org.rumbench.storage.system.DirectReadStorage;
 /// Finds directories whose reads can bypass the page cache. These are on a disk, so the kernel also counts the pages
 /// that are written there.
 public final class DirectReads {
-  /// The value of `storage` that needs one.
-  public static final String STORAGE = "direct-reads";
   private static final Path VAR_TMP = Path.of("/var/tmp");
   /// Freeing more pages later could stall the disk of a virtual machine in a measured phase.
   private static final double MAX_CACHED_BYTES = 2e9;
@@ -22,7 +20,7 @@ public final class DirectReads {
   /// Whether the page cache serves them while amplification is counted, which takes less time and changes no count.
   /// An emulated disk has a page cache of its own.
   public static boolean areCachedInWarmUp(Configuration settings) {
-    return settings.text("storage").equals(STORAGE) && settings.text(Settings.TARGET).equals("embedded")
+    return settings.text("storage").equals(StoreKeys.DIRECT_READS) && settings.text(KeyNames.TARGET).equals("embedded")
         && !Emulation.isOn(settings) && JvmMemory.fileBytes(settings) <= MAX_CACHED_BYTES;
   }
 

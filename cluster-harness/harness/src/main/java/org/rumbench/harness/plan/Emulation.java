@@ -37,7 +37,7 @@ public final class Emulation {
   private static final double RATE_LIMIT_SHARE = 0.4;
   /// What the library cannot vary.
   private static final SortedMap<String, String> FIXED = new TreeMap<>(
-      Map.of("storage", DirectReads.STORAGE, "device.directReads", "true", "device.order", "arrival"));
+      Map.of("storage", StoreKeys.DIRECT_READS, "device.directReads", "true", "device.order", "arrival"));
 
   private Emulation() {}
 
@@ -53,11 +53,11 @@ public final class Emulation {
   /// The design for whose sake a simulated experiment runs on the real clock, if any.
   static Optional<String> neededBy(List<Assignment> inFile, List<Assignment> given, List<EngineFactory> installed) {
     SortedMap<String, String> texts = Assignment.texts(Stream.concat(inFile.stream(), given.stream()).toList());
-    if (!IF_NEEDED.in(new Configuration(texts)) || !"simulated".equals(texts.get(Settings.TARGET))
-        || Assignment.texts(given).containsKey(Settings.TARGET)) {
+    if (!IF_NEEDED.in(new Configuration(texts)) || !"simulated".equals(texts.get(KeyNames.TARGET))
+        || Assignment.texts(given).containsKey(KeyNames.TARGET)) {
       return Optional.empty();
     }
-    List<String> names = Planner.names(texts.getOrDefault("engines", ""));
+    List<String> names = KeyNames.listed(texts.getOrDefault("engines", ""));
     return installed.stream().filter(EngineFactory::isOutside).map(EngineFactory::name).filter(names::contains)
         .findFirst();
   }
@@ -121,7 +121,7 @@ public final class Emulation {
       return List.of();
     }
     EngineOptions options = StoreSettings.options(design, settings);
-    String earlier = options.text(Variants.OWN_LINES);
+    String earlier = options.text(ExternalModule.OWN_LINES);
     long limit = Math.round(RATE_LIMIT_SHARE * DeviceSettings.model(settings).writeBytesPerSecond());
     DesignVariant readAhead = variant("128 KiB read-ahead", earlier, "compaction_readahead_size=131072");
     return options.longOf("compactionBytesPerSecond") > 0
@@ -131,7 +131,7 @@ public final class Emulation {
 
   private static DesignVariant variant(String label, String earlierLines, String line) {
     String lines = earlierLines.equals("-") ? line : earlierLines + ";" + line;
-    return new DesignVariant(label, Map.of(Variants.OWN_LINES, lines), List.of("# in [DBOptions]", line));
+    return new DesignVariant(label, Map.of(ExternalModule.OWN_LINES, lines), List.of("# in [DBOptions]", line));
   }
 
   private static boolean isRocksdbOnDisk(EngineFactory design, Configuration settings) {

@@ -67,7 +67,7 @@ public final class Engines {
 
   /// A name is part of the names of files.
   private static String checkedName(String name) {
-    UserException.require(name.matches("[a-z][a-z0-9-]{0,39}"), Settings.ENGINE_PREFIX + name
+    UserException.require(name.matches("[a-z][a-z0-9-]{0,39}"), KeyNames.ENGINE_PREFIX + name
         + ".library: a design's name has up to 40 lower-case letters, digits and '-', and begins with a letter");
     return name;
   }
@@ -99,7 +99,7 @@ public final class Engines {
         .findFirst()
         .orElseThrow(() -> new UserException(
             "unknown engine '" + name + "'; known: "
-                + String.join(", ", known) + ExternalEngines.missingModule(name, known) + missingServices(known)));
+                + String.join(", ", known) + ExternalModule.missingModule(name, known) + missingServices(known)));
   }
 
   /// Whether a design's code comes from elsewhere.

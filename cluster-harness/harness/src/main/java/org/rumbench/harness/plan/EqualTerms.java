@@ -20,7 +20,6 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Engines;
 
 /// Finds where the designs of an experiment are not compared on equal terms.
 public final class EqualTerms {
@@ -77,7 +76,7 @@ public final class EqualTerms {
   }
 
   private static SortedMap<String, String> optionsOf(String design, Configuration settings) {
-    return settings.under(Settings.ENGINE_PREFIX + design + ".");
+    return settings.under(KeyNames.ENGINE_PREFIX + design + ".");
   }
 
   private static SortedMap<String, String> inEffect(String design, Configuration settings) {
@@ -120,7 +119,7 @@ public final class EqualTerms {
     designsByNotice.forEach((notice, designs) -> notices.add(String.join(", ", designs) + ": " + notice));
     notices.addAll(IdleMechanisms.ofRun(factories, points));
     notices.addAll(DataSize.notices(experiment, points));
-    OwnBaseline.notice(experiment, factories, points).ifPresent(notices::add);
+    otherBaseline(experiment, factories, points).ifPresent(notices::add);
     return List.copyOf(notices);
   }
 
@@ -134,7 +133,7 @@ public final class EqualTerms {
   /// A point's settings without the options of other designs.
   private static Object seenBy(String design, PlannedPoint point) {
     Map<String, String> others = new TreeMap<>(point.configuration().texts());
-    others.keySet().removeIf(key -> key.startsWith(Settings.ENGINE_PREFIX));
+    others.keySet().removeIf(key -> key.startsWith(KeyNames.ENGINE_PREFIX));
     return List.of(others, point.phases(), optionsOf(design, point.configuration()));
   }
 
@@ -142,7 +141,8 @@ public final class EqualTerms {
   private static boolean isIdle(
       ExperimentFile experiment, String key, EngineFactory design,
       Map<SortedMap<String, String>, Configuration> points) {
-    if (!experiment.expanded(Map.of(key, "")).keySet().stream().allMatch(set -> set.startsWith(Settings.ENGINE_PREFIX))) {
+    if (!experiment.expanded(Map.of(key, "")).keySet().stream()
+        .allMatch(set -> set.startsWith(KeyNames.ENGINE_PREFIX))) {
       return false;
     }
     Set<Object> otherLabels = new HashSet<>();
@@ -170,7 +170,8 @@ public final class EqualTerms {
     if (budgetBytes > 0 && design.isOutside() && scaled.isEmpty()) {
       notices.add(design.name() + " does not know the memory budget, so it may use more");
     }
-    Set<String> unused = design.unusedOptions(new EngineOptions(point.configuration().under(Settings.ENGINE_PREFIX + design.name() + ".")));
+    Set<String> unused = design.unusedOptions(new EngineOptions(point.configuration()
+        .under(KeyNames.ENGINE_PREFIX + design.name() + ".")));
     Map<String, String> options = optionsOf(design.name(), point.configuration());
     if (scaled.contains("blobFileBytes") && "0".equals(options.get("blobCacheBytes"))
         && !unused.contains("blobCacheBytes")
@@ -190,7 +191,7 @@ public final class EqualTerms {
     List<String> setForRivals = new ArrayList<>();
     List<String> unscaled = new ArrayList<>();
     for (OptionSpec option : design.options()) {
-      Predicate<String> isSetFor = name -> set.contains(Settings.ENGINE_PREFIX + name + "." + option.name());
+      Predicate<String> isSetFor = name -> set.contains(KeyNames.ENGINE_PREFIX + name + "." + option.name());
       if (isSetFor.test(design.name()) || isSetFor.test("*")) {
         long step = point.configuration().longOf(SpaceLadders.KEY);
         if (step != 0 && SpaceLadders.of(design).getOrDefault(step, Map.of()).containsKey(option.name())) {
@@ -209,11 +210,23 @@ public final class EqualTerms {
     }
     if (!setForRivals.isEmpty()) {
       notices.add(design.name() + " keeps its default of " + String.join(", ", setForRivals)
-          + ", unlike its rivals; " + Settings.SHARED_PREFIX + "OPTION sets an option for all");
+          + ", unlike its rivals; " + KeyNames.SHARED_PREFIX + "OPTION sets an option for all");
     }
     if (!unscaled.isEmpty()) {
       notices.add(design.name() + " does not scale " + String.join(", ", unscaled) + " with the memory budget, as built-in "
           + "designs do with their sizes; set them, or declare them scaledWithBudget() or fixed()");
     }
+  }
+
+  /// Says so if the experiment compares with another design than that of the user's options.
+  private static Optional<String> otherBaseline(
+      ExperimentFile experiment, List<EngineFactory> factories, List<PlannedPoint> points) {
+    return points.stream().filter(point -> !point.configuration().target().isExternal())
+        .flatMap(point -> factories.stream().filter(each -> each.isOutside() && point.designs().contains(each.name()))
+            .map(design -> StoreSettings.effectiveOptions(design, point.configuration()).baseline()))
+        .filter(own -> !own.isEmpty() && !experiment.against().isEmpty() && !experiment.against().containsValue(own))
+        .findFirst()
+        .map(own -> "your options are those of " + own + ", but the ratios are to "
+            + experiment.against().firstEntry().getValue() + "; for ratios to yours, run " + own + " and one file");
   }
 }

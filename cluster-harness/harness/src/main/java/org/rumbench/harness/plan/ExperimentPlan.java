@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.result.Goal;
-import org.rumbench.workload.WorkloadSpec;
 
 /// An experiment with everything decided: its effective settings, and its cells in the order in which they run.
 ///
@@ -31,9 +30,6 @@ public record ExperimentPlan(
     List<PlannedCell> cells,
     List<String> notices,
     Map<SortedMap<String, String>, SortedMap<String, String>> reasons) {
-
-  /// Records that the properties of the workload file are among the settings, and how it was read.
-  public static final String READ = "workload.read";
 
   /// Makes the plan, or throws a [UserException]. `given` holds the `--set` arguments.
   public static ExperimentPlan of(ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories) {
@@ -69,11 +65,16 @@ public record ExperimentPlan(
 
   /// The experiment's goals, without those that need a point that does not run.
   public List<Goal> goals() {
-    List<String> chosen = Planner.names(base.text(Settings.POINTS));
+    List<String> chosen = KeyNames.listed(base.text(KeyNames.POINTS));
     List<String> leftOut = experiment.points().stream().filter(point -> !point.runs(chosen)).map(ExperimentPoint::name).toList();
     return experiment.goals().stream()
         .filter(goal -> Stream.of(goal.point(), goal.againstPoint()).filter(Objects::nonNull).noneMatch(leftOut::contains))
         .toList();
+  }
+
+  /// The labels of its points and sweeps.
+  public SortedMap<String, String> labels() {
+    return WorkloadWords.labels(experiment, PreparedPoints.labels(this), cells);
   }
 
   /// Whether its summaries show throughput and latency.
@@ -97,10 +98,5 @@ public record ExperimentPlan(
 
   ExperimentPlan with(ExperimentFile file, List<String> allNotices) {
     return new ExperimentPlan(file, base, designs, phases, cells, allNotices, reasons);
-  }
-
-  /// The workload that a configuration describes. A workload file is not read again.
-  public static WorkloadSpec workload(Configuration configuration) {
-    return WorkloadSettings.workload(configuration);
   }
 }

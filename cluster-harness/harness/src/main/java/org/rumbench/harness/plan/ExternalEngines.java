@@ -24,19 +24,10 @@ public final class ExternalEngines {
   private static final String WRITEBACK = "writebackBytes";
   private static final String OWN_WRITEBACK = "128k";
   private static final String STORAGE_THREADS = "cluster.storageThreads";
-  private static final String LIBRARY = "library";
   /// The external engines whose caches and write buffers Rumbench sizes itself.
   private static final String SIZED_DESIGNS = "rocksdb-(leveled|universal|blobdb)|sqlite|mvstore";
-  private static final String PACKAGE = "org/rumbench/reference/";
-  private static final String NOT_INSTALLED = "; the external engines are not installed: in a checkout ./rumbench "
-      + "engines builds engines/reference, next to a package unpack rumbench-external-engines-VERSION.tar.gz";
 
   private ExternalEngines() {}
-
-  /// Whether a key names code or a file for an engine to load, which a stored run must never supply.
-  public static boolean namesFile(String key) {
-    return key.matches(Settings.ENGINE_PREFIX + ".*\\.(" + LIBRARY + "|optionsFile)");
-  }
 
   static String located(Path experiment, String file) {
     Path beside = experiment.resolveSibling(file);
@@ -46,7 +37,7 @@ public final class ExternalEngines {
   /// The name and digest of each such file of the cells, so that a resumed run notices a change.
   public static String files(List<PlannedCell> cells) {
     return cells.stream().flatMap(cell -> cell.configuration().texts().entrySet().stream())
-        .filter(each -> namesFile(each.getKey())).map(each -> Path.of(each.getValue())).distinct()
+        .filter(each -> ExternalModule.namesFile(each.getKey())).map(each -> Path.of(each.getValue())).distinct()
         .flatMap(ExternalEngines::optionsFilesOrItself).filter(Files::isRegularFile)
         .map(file -> file.getFileName() + " sha256:" + Plugins.digest(file)).sorted().collect(Collectors.joining(", "));
   }
@@ -55,28 +46,6 @@ public final class ExternalEngines {
   private static Stream<Path> optionsFilesOrItself(Path path) {
     File[] files = path.toFile().listFiles((_, name) -> name.matches("OPTIONS-\\d+"));
     return files == null ? Stream.of(path) : Stream.of(files).map(File::toPath);
-  }
-
-  /// For an unknown design or key: the clause that names their module if they are of external engines; else empty.
-  static String missingModule(String name, List<String> installed) {
-    boolean isExternal = name.matches("(engine\\.)?(rocksdb-(leveled|universal|blobdb)|sqlite|mvstore|native)(\\..*)?")
-        || namesFile(name) || name.matches("engine\\.\\*\\.(extra|columnFamily|fileIsBaseline)");
-    return isExternal && !installed.contains("rocksdb-leveled")
-        ? NOT_INSTALLED
-        : "";
-  }
-
-  /// For a plugin that cannot be loaded: the clause that names their module if it lacks a class of that; else empty.
-  static String missingModule(Throwable failure, ClassLoader loader) {
-    boolean needsModule =
-        failure instanceof NoClassDefFoundError && String.valueOf(failure.getMessage()).startsWith(PACKAGE);
-    return needsModule && loader.getResource(PACKAGE + "library/JavaLibrary.class") == null ? NOT_INSTALLED : "";
-  }
-
-  /// The jar that has to come first on the class path of a design's cell.
-  public static Optional<Path> jar(String design, Configuration settings) {
-    return Optional.ofNullable(settings.texts().get(Settings.ENGINE_PREFIX + design + "." + LIBRARY))
-        .filter(path -> path.endsWith(".jar")).map(path -> Path.of(path).toAbsolutePath());
   }
 
   /// Whether such a design would be called on its node's event loop, which its stalls would stop.
@@ -98,8 +67,8 @@ public final class ExternalEngines {
   static void derive(PointSettings point, List<EngineFactory> designs) {
     for (EngineFactory design : designs.stream().filter(EngineFactory::isOutside).toList()) {
       Map.of(DIRECT_READS, "true", WRITEBACK, OWN_WRITEBACK).forEach((option, text) -> {
-        if (point.current().text("storage").equals(DirectReads.STORAGE) && hasOption(design, option)) {
-          point.derive(Rule.EXTERNAL_IO, Settings.ENGINE_PREFIX + design.name() + "." + option, text);
+        if (point.current().text("storage").equals(StoreKeys.DIRECT_READS) && hasOption(design, option)) {
+          point.derive(Rule.EXTERNAL_IO, KeyNames.ENGINE_PREFIX + design.name() + "." + option, text);
         }
       });
     }
@@ -108,7 +77,7 @@ public final class ExternalEngines {
   /// The changes that make these designs read through the page cache again.
   static Map<String, String> withoutDirectReads(Configuration settings) {
     return settings.texts().keySet().stream()
-        .filter(key -> key.startsWith(Settings.ENGINE_PREFIX) && key.endsWith("." + DIRECT_READS))
+        .filter(key -> key.startsWith(KeyNames.ENGINE_PREFIX) && key.endsWith("." + DIRECT_READS))
         .collect(Collectors.toMap(key -> key, _ -> "false"));
   }
 
@@ -119,7 +88,7 @@ public final class ExternalEngines {
   /// Whether such a design starts the writeback of what it writes, and so pays for it in its own turn.
   static boolean startsWriteback(PlannedCell cell) {
     return !Key.isOff(
-        cell.configuration().texts().getOrDefault(Settings.ENGINE_PREFIX + cell.design() + "." + WRITEBACK, "0"));
+        cell.configuration().texts().getOrDefault(KeyNames.ENGINE_PREFIX + cell.design() + "." + WRITEBACK, "0"));
   }
 
   /// Whether the memory budget bounds what such a design caches: it has options for one, no larger block cache is set,
@@ -127,7 +96,7 @@ public final class ExternalEngines {
   static boolean keepsToBudget(PlannedCell cell) {
     Configuration settings = cell.configuration();
     long budgetBytes = MemoryBudget.bytes(settings);
-    EngineOptions options = new EngineOptions(settings.under(Settings.ENGINE_PREFIX + cell.design() + "."));
+    EngineOptions options = new EngineOptions(settings.under(KeyNames.ENGINE_PREFIX + cell.design() + "."));
     return budgetBytes > 0
         && !Engines.named(cell.design(), settings).optionsForBudget(budgetBytes).isEmpty()
         && DataSize.bytesOf(options, "blockCacheBytes") <= budgetBytes
@@ -156,7 +125,7 @@ public final class ExternalEngines {
 
   /// Says so if a design reads through the page cache although its rivals do not.
   public static Optional<String> cachedReads(EngineFactory design, Configuration settings) {
-    if (!design.isOutside() || !settings.text("storage").equals(DirectReads.STORAGE)) {
+    if (!design.isOutside() || !settings.text("storage").equals(StoreKeys.DIRECT_READS)) {
       return Optional.empty();
     }
     return "true".equals(StoreSettings.effectiveOptions(design, settings).texts().get(DIRECT_READS))

@@ -19,7 +19,7 @@ final class IdleMechanisms {
   /// One clause each, about the design. Random values are intended if other points have compressible ones.
   static List<String> notices(EngineFactory design, Configuration settings, boolean areAllValuesRandom) {
     EffectiveOptions effective = StoreSettings.effectiveOptions(design, settings);
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     List<String> notices = new ArrayList<>();
     if (effective.compresses() && areAllValuesRandom) {
       notices.add("compresses, but the values are random bytes; give their ratio, such as --compression 2");

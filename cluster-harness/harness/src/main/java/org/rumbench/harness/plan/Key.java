@@ -117,7 +117,7 @@ public final class Key<T> {
   /// It takes effect only on targets with a capability.
   public Key<T> onlyOn(Predicate<TargetKind> capability) {
     conditions.addFirst(
-        settings -> capability.test(settings.target()) ? null : "target is " + settings.text(Settings.TARGET));
+        settings -> capability.test(settings.target()) ? null : "target is " + settings.text(KeyNames.TARGET));
     return this;
   }
 

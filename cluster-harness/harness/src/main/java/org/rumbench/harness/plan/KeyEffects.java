@@ -124,7 +124,8 @@ final class KeyEffects {
     if (value.key().equals(WorkloadSettings.SPEC) && (isProportion(given) || isMix(given))) {
       return true;
     }
-    boolean isInOtherUnit = given.key().equals(DataSize.BYTES.name()) != value.key().equals(DataSize.BYTES.name());
+    boolean isInOtherUnit = given.key().equals(WorkloadSettings.DATA_BYTES.name())
+        != value.key().equals(WorkloadSettings.DATA_BYTES.name());
     return (sets(given, settingOf(value)) || sets(value, settingOf(given)))
         && (isInOtherUnit || !Setting.isEqual(given.text(), value.text()));
   }
@@ -142,7 +143,7 @@ final class KeyEffects {
 
   private static @Nullable String replaced(Assignment value, PlannedPoint point) {
     String key = value.key();
-    if (key.startsWith(Settings.SHARED_PREFIX)) {
+    if (key.startsWith(KeyNames.SHARED_PREFIX)) {
       return replacedForAnyDesign(value, point);
     }
     if (TraceSettings.replaces(point.configuration(), key)) {
@@ -153,18 +154,18 @@ final class KeyEffects {
       return "a trace is replayed";
     }
     boolean isMeantForSize = key.equals(AutoMemory.DEEP_TREE.name()) || key.equals(PhaseLength.OVERWRITES.name());
-    if (isMeantForSize && !DataSize.BYTES.isOn(point.configuration())
+    if (isMeantForSize && !WorkloadSettings.DATA_BYTES.isOn(point.configuration())
         && (value.layer() == Layer.SETTINGS || value.layer() == Layer.POINT)) {
       return null;
     }
     String setting = settingOf(value);
     String actual = point.configuration().text(key.equals(WorkloadSettings.RECORD_COUNT) ? setting : key);
-    boolean isShadowed = key.equals(DataSize.BYTES.name())
-        ? DataSize.BYTES.isOn(point.configuration()) && DataSize.hasRecordsAboveBytes(point.settings())
+    boolean isShadowed = key.equals(WorkloadSettings.DATA_BYTES.name())
+        ? WorkloadSettings.DATA_BYTES.isOn(point.configuration()) && DataSize.hasRecordsAboveBytes(point.settings())
         : key.equals(WorkloadSettings.REQUEST_DISTRIBUTION) && !point.configuration().text(setting).equals("file");
     isShadowed |= isExponent(value) && point.workload().requests().distribution() != RequestDistribution.ZIPFIAN_EXACT;
     // The workload has its own notice for the properties that it ignores.
-    boolean isIgnored = point.workload().ignored().stream().anyMatch(name -> key.equals(Settings.YCSB_PREFIX + name));
+    boolean isIgnored = point.workload().ignored().stream().anyMatch(name -> key.equals(KeyNames.YCSB_PREFIX + name));
     UserException.require(!isIgnored || value.layer() != Layer.SWEEP || !key.contains("zipfian"), value.origin()
         + ": the sweep of " + key + " would have no effect on these keys; sweep " + WorkloadSettings.ZIPF + " instead");
     boolean isScaled = point.settings().ruleOf(key).equals(Optional.of(Rule.REFERENCE_BATCH));
@@ -176,7 +177,7 @@ final class KeyEffects {
         .filter(other -> !other.equals(value) && other.layer().compareTo(value.layer()) >= 0
             && sets(other, setting))
         .findFirst().map(other -> (value.layer() == Layer.POINT ? "a point's value is " : "") + "overridden by "
-            + (other.key().equals(key) || other.key().equals(Settings.sharedKeyOf(key))
+            + (other.key().equals(key) || other.key().equals(KeyNames.sharedKeyOf(key))
                 ? nameOf(other.layer()) : other.key()))
         .or(() -> point.settings().ruleOf(setting).filter(rule -> rule == Rule.TRACE_PHASES && key.endsWith(".seconds"))
             .map(rule -> rule.reason))
@@ -200,7 +201,7 @@ final class KeyEffects {
   /// Overriding a fixed value of the file is the purpose of `--set`, and needs no notice.
   private static boolean isOverriddenOnPurpose(Assignment value, PlannedPoint point) {
     String setting = settingOf(value);
-    boolean isOfWorkloadFile = value.key().startsWith(Settings.YCSB_PREFIX) || setting.equals(WorkloadSettings.RECORDS);
+    boolean isOfWorkloadFile = value.key().startsWith(KeyNames.YCSB_PREFIX) || setting.equals(WorkloadSettings.RECORDS);
     // A given duration is meant to replace the one that the samples would choose.
     boolean isOfSamples = setting.equals(PhaseLength.SAMPLES.name());
     if (point.settings().ruleOf(setting).filter(rule -> isOfSamples || ANNOUNCED.contains(rule)).isPresent()) {
@@ -217,19 +218,19 @@ final class KeyEffects {
 
   /// Whether `given` asks for a single engine, and `value` describes the cluster that it replaces.
   private static boolean removesCluster(Assignment given, Assignment value, PlannedPoint point) {
-    return given.key().equals(Settings.TARGET)
+    return given.key().equals(KeyNames.TARGET)
         && point.configuration().target().isBare()
         && value.key().startsWith("cluster.");
   }
 
   private static boolean sets(Assignment value, String setting) {
-    return settingOf(value).equals(setting) || value.key().equals(Settings.sharedKeyOf(setting))
+    return settingOf(value).equals(setting) || value.key().equals(KeyNames.sharedKeyOf(setting))
         || Concurrency.replaces(value, setting);
   }
 
   /// The key, or the one that it stands for if it is a YCSB synonym or the size of the data.
   private static String settingOf(Assignment value) {
-    if (value.key().equals(DataSize.BYTES.name()) && !Key.isOff(value.text())) {
+    if (value.key().equals(WorkloadSettings.DATA_BYTES.name()) && !Key.isOff(value.text())) {
       return WorkloadSettings.RECORDS;
     }
     if (isExponent(value)) {
@@ -247,7 +248,7 @@ final class KeyEffects {
   }
 
   static boolean isMix(Assignment value) {
-    return value.key().endsWith(PhaseWork.MIX) && !value.text().equalsIgnoreCase(PhaseWork.OF_WORKLOAD);
+    return value.key().endsWith(PhasePlan.MIX) && !value.text().equalsIgnoreCase(PhasePlan.OF_WORKLOAD);
   }
 
   private static boolean isProportion(Assignment value) {

@@ -22,7 +22,7 @@ final class KeyScope {
     this.experiment = experiment;
     this.point = point;
     this.settings = point.configuration();
-    this.target = settings.text(Settings.TARGET);
+    this.target = settings.text(KeyNames.TARGET);
     this.catalogue = catalogue;
   }
 
@@ -76,7 +76,7 @@ final class KeyScope {
   }
 
   private boolean isReplaced(String design, String option) {
-    EngineOptions options = new EngineOptions(settings.under(Settings.ENGINE_PREFIX + design + "."));
+    EngineOptions options = new EngineOptions(settings.under(KeyNames.ENGINE_PREFIX + design + "."));
     return catalogue.designs().stream().filter(each -> each.name().equals(design))
         .anyMatch(each -> each.unusedOptions(options).contains(option));
   }
@@ -115,8 +115,8 @@ final class KeyScope {
       case CommonRate.BASE -> when(!Key.isOff(value.text()) && point.phases().stream().noneMatch(
           phase -> CommonRate.applies(settings, phase) && settings.doubleOf(phase.name() + ".rate") == 0),
           "no phase takes its rate from commonShare");
-      default -> value.key().startsWith(Settings.YCSB_PREFIX)
-          ? when(WorkloadSpec.isClientProperty(value.key().substring(Settings.YCSB_PREFIX.length())),
+      default -> value.key().startsWith(KeyNames.YCSB_PREFIX)
+          ? when(WorkloadSpec.isClientProperty(value.key().substring(KeyNames.YCSB_PREFIX.length())),
               "only YCSB's own client reads such properties")
           : when(!group.equals(target) && catalogue.targets().contains(group), "target is " + target);
     };

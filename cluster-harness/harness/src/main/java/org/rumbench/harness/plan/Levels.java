@@ -20,8 +20,8 @@ public final class Levels {
   static final List<String> NAMES =
       List.of(NUMBERS, "one", "quorum", "all", "read-one", "write-one", "strong", "local-quorum", "each-quorum");
 
-  private static final String READ = ClusterSize.READ;
-  private static final String WRITE = ClusterSize.WRITE;
+  static final String READ = "cluster.readQuorum";
+  static final String WRITE = "cluster.writeQuorum";
   private static final String STRONG = "strong";
 
   private Levels() {}

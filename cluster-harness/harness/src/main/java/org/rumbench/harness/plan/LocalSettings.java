@@ -50,12 +50,13 @@ final class LocalSettings {
     if (isLabel(key)) {
       return text.startsWith("/");
     }
-    return (keys.contains(key) || ExternalEngines.namesFile(key)) ? !text.equals(NONE) : PATH_OR_URL.matcher(text).find();
+    return (keys.contains(key) || ExternalModule.namesFile(key))
+        ? !text.equals(NONE) : PATH_OR_URL.matcher(text).find();
   }
 
   /// The content of a workload file is stored, so its path only names it and is never opened.
   private static boolean isLabel(String key) {
-    return key.equals(WorkloadSettings.SPEC) || key.startsWith(Settings.YCSB_PREFIX);
+    return key.equals(WorkloadSettings.SPEC) || key.startsWith(KeyNames.YCSB_PREFIX);
   }
 
   /// The value to store.

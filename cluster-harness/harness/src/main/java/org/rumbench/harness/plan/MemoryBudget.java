@@ -45,7 +45,7 @@ public final class MemoryBudget {
     settings.target().require(kind -> !kind.isExternal(), KEY);
     Map<String, String> derived = new TreeMap<>();
     for (EngineFactory design : designs) {
-      String prefix = Settings.ENGINE_PREFIX + design.name() + ".";
+      String prefix = KeyNames.ENGINE_PREFIX + design.name() + ".";
       optionsOf(design, settings).forEach((name, text) -> derived.put(prefix + name, text));
       if (point.isSet(prefix + "blockCacheBytes")) {
         derived.remove(prefix + "sharedCache"); // A given size is meant for blocks alone.

@@ -32,7 +32,7 @@ public final class MethodChoice {
   public MethodChoice(Configuration settings, List<PhasePlan> phases) {
     this.settings = settings;
     this.phases = phases;
-    this.spec = ExperimentPlan.workload(settings);
+    this.spec = WorkloadSettings.workload(settings);
   }
 
   /// The script of a cell that loads its own records, at normal priority.
@@ -144,7 +144,7 @@ public final class MethodChoice {
   /// Why a cell cannot have a JIT warm-up. Its length differs between designs, so it must keep the set of records.
   Optional<String> jitObstacle() {
     if (settings.target().hasVirtualTime()) {
-      return Optional.of("target is " + settings.text(Settings.TARGET));
+      return Optional.of("target is " + settings.text(KeyNames.TARGET));
     }
     if (TraceSettings.isOn(settings) || Share.of(settings).isPart() || StudyPlan.ownPhase(settings).isPresent()) {
       return Optional.of("a trace, a shared load and a study's own phase cannot be rehearsed");
@@ -163,7 +163,7 @@ public final class MethodChoice {
   Optional<String> priorityObstacle(List<String> designs, List<EngineFactory> installed) {
     TargetKind target = settings.target();
     if (target.hasVirtualTime() || target.isExternal() || target.hasNodeProcesses()) {
-      return Optional.of("target is " + settings.text(Settings.TARGET));
+      return Optional.of("target is " + settings.text(KeyNames.TARGET));
     }
     if (PlannedFaults.needsInjection(settings) || PlannedChanges.mayChange(settings)) {
       return Optional.of("faults and membership changes start new threads");

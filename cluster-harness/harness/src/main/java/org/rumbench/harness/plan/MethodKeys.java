@@ -9,8 +9,8 @@ import org.rumbench.result.AgedStore;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.WorkloadSpec;
 
-/// The settings of the measurement method. Only the planner sees them; a cell gets a [CellScript].
-final class MethodKeys {
+/// The settings of the measurement method. A running cell reads none of them, but gets a [CellScript].
+public final class MethodKeys {
   static final Key<Double> AGEING = Key.decimal("workload.ageing", "0",
           "overwrites that end the load, as a multiple of the records: blind, Zipfian, and the same for every "
               + "workload; their I/O counts towards the load")
@@ -61,6 +61,17 @@ final class MethodKeys {
   static final Key<Boolean> REQUESTS_FIRST = Key.bool("requestsFirst", false,
       "background and JIT compiler threads get idle priority in open loops, whose latencies then leave out "
           + "compaction's CPU time; needs an idle machine").with(Key.Trait.SWITCH);
+  /// The setting behind `--what-if`.
+  public static final Key<Boolean> WHAT_IF = Key.bool("whatIf", false,
+      "also measure the variants of each design, and say which dominate its default or reverse a ranking")
+      .perRun("move it to settings").with(Key.Trait.SWITCH);
+
+  /// Whether a point has a separate floor, for the driver's own time.
+  public static final Key<Boolean> DRIVER_COST = Key.bool("driverCost", false,
+      "measure the driver's own time per operation at this point too; the no-op engine does so at the first point")
+      .onlyOn(TargetKind::isBare).onlyIf(settings -> settings.booleanOf("floor"), "floor is false")
+      .with(Key.Trait.SWITCH);
+
   static final List<Key<?>> SETTINGS =
       List.of(OVERWRITES, PRECONDITIONING, SHARP, AUTO_OVERWRITES, FORCED_FLUSHES, JIT_SECONDS, PREPARED, FIT_WARM_UP,
           PhaseLength.OVERWRITES, PhaseLength.SAMPLES, PhaseLength.SKIP, COUNTED_IN_FLIGHT, COUNTED_OPERATIONS,
@@ -79,7 +90,7 @@ final class MethodKeys {
                 COUNTED_OPERATIONS)
             .map(Key::name).toList();
     return assignments.stream().filter(Assignment::isVaried).map(Assignment::key)
-        .filter(key -> keys.contains(key) || key.endsWith(".operations") || key.endsWith(PhaseWork.OVERWRITES))
+        .filter(key -> keys.contains(key) || key.endsWith(".operations") || key.endsWith(PhasePlan.OVERWRITES))
         .distinct().sorted().toList();
   }
 
@@ -92,7 +103,7 @@ final class MethodKeys {
     if (point.isSet(AGEING.name()) || OVERWRITES.in(point.stated()) < AgedStore.SETTLED_OVERWRITES) {
       derived.put(PRECONDITIONING.name(), "0");
     }
-    boolean isSharp = point.isSet(SHARP.name()) ? SHARP.in(settings) : Variants.SETTING.in(settings);
+    boolean isSharp = point.isSet(SHARP.name()) ? SHARP.in(settings) : WHAT_IF.in(settings);
     boolean isAuto = AUTO_OVERWRITES.isOn(settings) && !point.isSet(SHARP.name(), Layer.COMMAND_LINE);
     if ((isSharp || isAuto) && !hasExternalTarget && gainsFromLength(settings)) {
       derived.put(OVERWRITES.name(), Long.toString(isSharp ? SHARP_OVERWRITES : autoOverwrites(settings)));
@@ -105,14 +116,15 @@ final class MethodKeys {
 
   private static long autoOverwrites(Configuration settings) {
     long affordable =
-        settings.target().isBare() ? Long.MAX_VALUE : MAX_CLUSTER_WRITES / ExperimentPlan.workload(settings).records();
+        settings.target().isBare()
+            ? Long.MAX_VALUE : MAX_CLUSTER_WRITES / WorkloadSettings.workload(settings).records();
     return Math.max(AgedStore.SETTLED_OVERWRITES, Math.min(AUTO_OVERWRITES.in(settings), affordable));
   }
 
   /// Reads alone would leave the store fresh, and the usual number of inserts would multiply its data. A scan costs as
   /// much as dozens of gets.
   private static Map<String, String> fitted(Configuration settings) {
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     OperationMix mix = spec.mix();
     if (!WriteMix.hasFewWrites(mix) || WriteMix.mostlyOverwrites(spec)) {
       return Map.of();
@@ -127,7 +139,7 @@ final class MethodKeys {
     if (MethodChoice.forcesFlushes(settings) || TraceSettings.isOn(settings)) {
       return false;
     }
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     boolean isOnlyRead = WriteMix.hasFewWrites(spec.mix()) && AGEING.isOn(settings);
     return WriteMix.mostlyOverwrites(spec) && spec.mix().insert() + spec.mix().delete() == 0 && !isOnlyRead;
   }

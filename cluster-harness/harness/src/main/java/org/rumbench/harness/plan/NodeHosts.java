@@ -91,7 +91,7 @@ public final class NodeHosts {
     COMMAND.needs(of(settings).stream().distinct().count() == 1 || settings.text(LAUNCH).matches("(?s).*\\{(host|node)}.*"), "{host} in its command");
     UserException.require(NodeDirectories.roots(settings).isEmpty() && settings.text("data.dir").equals(NONE),
         "with " + LAUNCH + " the nodes' files go to " + DIRECTORY + "; set that instead of data.dir and " + NodeDirectories.KEY);
-    UserException.require(ExternalEngines.jar(design, settings).isEmpty(),
+    UserException.require(ExternalModule.jar(design, settings).isEmpty(),
         "with " + LAUNCH + " a node runs the rocksdbjni of its package; replace it there, and leave out the option library");
   }
 }

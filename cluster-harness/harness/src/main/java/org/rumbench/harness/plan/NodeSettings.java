@@ -43,7 +43,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
     SortedMap<String, String> checked = new TreeMap<>();
     given.forEach((key, text) -> {
       String value = catalogue.checked(key, text, "--set " + key);
-      UserException.require(!key.startsWith(Settings.SHARED_PREFIX),
+      UserException.require(!key.startsWith(KeyNames.SHARED_PREFIX),
           "--set " + key + ": a node has one design; write its name in place of *");
       if (!catalogue.having(Key.Trait.NODE).containsKey(key) || (key + "=" + value).equals("cluster.coordinator=home")) {
         throw new UserException("--set " + key + " applies to runs or clients, not to a node; leave it out");

@@ -12,17 +12,6 @@ import org.rumbench.engine.EngineFactory;
 final class OwnBaseline {
   private OwnBaseline() {}
 
-  /// Says so if the experiment compares with another design than that of the user's options.
-  static Optional<String> notice(ExperimentFile experiment, List<EngineFactory> factories, List<PlannedPoint> points) {
-    return points.stream().filter(point -> !point.configuration().target().isExternal())
-        .flatMap(point -> factories.stream().filter(each -> each.isOutside() && point.designs().contains(each.name()))
-            .map(design -> StoreSettings.effectiveOptions(design, point.configuration()).baseline()))
-        .filter(own -> !own.isEmpty() && !experiment.against().isEmpty() && !experiment.against().containsValue(own))
-        .findFirst()
-        .map(own -> "your options are those of " + own + ", but the ratios are to "
-            + experiment.against().firstEntry().getValue() + "; for ratios to yours, run " + own + " and one file");
-  }
-
   /// The plan's experiment with that baseline; empty if it has it, or if the cells name no single one that runs.
   static Optional<ExperimentFile> of(ExperimentPlan plan, List<EngineFactory> factories) {
     Set<String> named = named(plan, factories);
@@ -41,7 +30,7 @@ final class OwnBaseline {
   static Optional<String> onlyDesign(ExperimentPlan plan, List<EngineFactory> factories) {
     Set<String> named = named(plan, factories);
     return named.stream().findFirst()
-        .filter(own -> Variants.SETTING.in(plan.base()) && named.size() == 1 && plan.designs().contains(own));
+        .filter(own -> MethodKeys.WHAT_IF.in(plan.base()) && named.size() == 1 && plan.designs().contains(own));
   }
 
   private static Set<String> named(ExperimentPlan plan, List<EngineFactory> factories) {

@@ -50,7 +50,7 @@ public final class PhaseLength {
         || settings.text(phase + ".arrival").equals("closed")) {
       return seconds;
     }
-    OperationMix mix = ExperimentPlan.workload(settings).mix();
+    OperationMix mix = WorkloadSettings.workload(settings).mix();
     double readShare = mix.shareOf(OperationType.READ) + mix.shareOf(OperationType.SCAN);
     double operations = DoubleStream.of(readShare, WriteMix.writeShare(mix)).filter(share -> share > 0)
         .map(share -> SAMPLES.in(settings) * (share < RARE_SHARE ? 0.1 : 1) / share).max().orElse(0);
@@ -62,7 +62,7 @@ public final class PhaseLength {
     if (!OVERWRITES.isOn(settings)) {
       return seconds;
     }
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     if (spec.replay() != null || WriteMix.hasFewWrites(spec.mix()) || !WriteMix.mostlyOverwrites(spec)) {
       return seconds;
     }
@@ -123,7 +123,7 @@ public final class PhaseLength {
             || point.ruleOf(phase.name() + ".seconds").isPresent())
         .toList();
     Map<String, String> off = new TreeMap<>();
-    if (!DataSize.BYTES.isOn(settings) || !fixed.isEmpty()) {
+    if (!WorkloadSettings.DATA_BYTES.isOn(settings) || !fixed.isEmpty()) {
       off.put(OVERWRITES.name(), "0");
     }
     if (fixed.stream().anyMatch(phase -> !phase.isClosed(settings))) {

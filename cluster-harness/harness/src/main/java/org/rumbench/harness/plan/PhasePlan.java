@@ -16,6 +16,11 @@ import org.rumbench.harness.UserException;
 /// @param commonShare default fraction of the base rate, see [CommonRate]; 0: `rateShare` applies
 public record PhasePlan(
     String name, String arrival, long seconds, long inFlight, double rate, double rateShare, double commonShare) {
+  /// These two end the keys of its own mix and of its limit in overwrites.
+  static final String MIX = ".mix";
+  static final String OVERWRITES = ".overwrites";
+  /// The mix of a phase that has none of its own.
+  static final String OF_WORKLOAD = "workload";
   /// The arrival process that follows the timestamps of a trace.
   public static final String RECORDED = "recorded";
 
@@ -108,9 +113,9 @@ public record PhasePlan(
                 + "0: a fixed length, all of which counts").atMost(Integer.MAX_VALUE),
         Key.count(name + ".operations", 0,
             "operations after which phase " + name + " ends early; 0: no limit"),
-        Key.decimal(name + PhaseWork.OVERWRITES, "0",
+        Key.decimal(name + OVERWRITES, "0",
             "sets " + name + ".operations to those that write this multiple of the records; 0: no limit"),
-        Key.text(name + PhaseWork.MIX, PhaseWork.OF_WORKLOAD,
+        Key.text(name + MIX, OF_WORKLOAD,
             "operation mix of phase " + name + " as weights, such as 'read=95 update=5'; 'workload': that of the workload"),
         Key.bool(name + REOPEN, false,
             "close the engine without a flush before phase " + name + " and reopen it, cold if cache=cold; the time "

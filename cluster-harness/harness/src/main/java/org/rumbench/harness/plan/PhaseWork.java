@@ -15,10 +15,6 @@ import org.rumbench.workload.WorkloadSpec;
 
 /// What a phase does if it has an operation mix of its own, or is limited by overwrites.
 public final class PhaseWork {
-  static final String MIX = ".mix";
-  static final String OVERWRITES = ".overwrites";
-  static final String OF_WORKLOAD = "workload";
-
   private static final Pattern SHARE = Pattern.compile("([a-z-]+)\\s*[=:]\\s*([0-9]{1,9}(?:\\.[0-9]*)?|\\.[0-9]+)");
 
   private static final double ROWS_PER_GET = 2.5;
@@ -27,20 +23,21 @@ public final class PhaseWork {
 
   /// The phase's own mix; empty if it has the workload's.
   public static Optional<OperationMix> ownMix(Configuration settings, PhasePlan phase) {
-    String key = phase.name() + MIX;
-    String text = settings.texts().getOrDefault(key, OF_WORKLOAD).strip().toLowerCase(Locale.ROOT);
-    return text.equals(OF_WORKLOAD) ? Optional.empty() : Optional.of(parse(key, text, ExperimentPlan.workload(settings).mix()));
+    String key = phase.name() + PhasePlan.MIX;
+    String text = settings.texts().getOrDefault(key, PhasePlan.OF_WORKLOAD).strip().toLowerCase(Locale.ROOT);
+    return text.equals(PhasePlan.OF_WORKLOAD)
+        ? Optional.empty() : Optional.of(parse(key, text, WorkloadSettings.workload(settings).mix()));
   }
 
   /// The workload's mix, and those of the phases.
   static Stream<OperationMix> mixes(Configuration settings, List<PhasePlan> phases) {
-    return Stream.concat(Stream.of(ExperimentPlan.workload(settings).mix()),
+    return Stream.concat(Stream.of(WorkloadSettings.workload(settings).mix()),
         phases.stream().flatMap(phase -> ownMix(settings, phase).stream()));
   }
 
   /// Whether any of these phases writes.
   public static boolean measuresWrites(Configuration settings, List<PhasePlan> phases) {
-    OperationMix workload = ExperimentPlan.workload(settings).mix();
+    OperationMix workload = WorkloadSettings.workload(settings).mix();
     return phases.stream().map(phase -> ownMix(settings, phase).orElse(workload))
         .anyMatch(mix -> WriteMix.writeShare(mix) + mix.delete() > 0);
   }
@@ -70,7 +67,7 @@ public final class PhaseWork {
     for (OperationType type : List.of(OperationType.INSERT, OperationType.DELETE)) {
       // The key distribution and the checks of answers are set up for the workload's own kinds.
       UserException.require(mix.of(type) == 0 || workload.of(type) > 0, key + " has " + nameOf(type) + "s, which change "
-          + "the set of records; set " + Settings.YCSB_PREFIX + nameOf(type) + "proportion above 0 too");
+          + "the set of records; set " + KeyNames.YCSB_PREFIX + nameOf(type) + "proportion above 0 too");
     }
     return mix;
   }
@@ -84,10 +81,10 @@ public final class PhaseWork {
   static void derive(PointSettings point, List<PhasePlan> phases) {
     Configuration settings = point.current();
     for (PhasePlan phase : phases) {
-      double overwrites = settings.doubleOf(phase.name() + OVERWRITES);
+      double overwrites = settings.doubleOf(phase.name() + PhasePlan.OVERWRITES);
       String key = phase.name() + ".operations";
       if (overwrites > 0 && settings.longOf(key) == 0 && !TraceSettings.isOn(settings)) {
-        WorkloadSpec spec = ExperimentPlan.workload(settings);
+        WorkloadSpec spec = WorkloadSettings.workload(settings);
         OperationMix mix = ownMix(settings, phase).orElse(spec.mix());
         point.replace(Rule.PHASE_WORK, Map.of(key, Long.toString(mix.operationsToWrite(overwrites * spec.records()))));
         if (point.isOpen(phase.name() + ".seconds") && !settings.text(phase.name() + ".arrival").equals("ramp")) {
@@ -102,10 +99,11 @@ public final class PhaseWork {
     for (PhasePlan phase : phases) {
       UserException.require(ownMix(settings, phase).isEmpty() || !(TraceSettings.isOn(settings)
               || Share.of(settings).isPart() || StudyPlan.ownPhase(settings).isPresent()),
-          phase.name() + MIX + " needs a generated workload, one driver, and no study that steers the phase; leave it out");
+          phase.name() + PhasePlan.MIX
+              + " needs a generated workload, one driver, and no study that steers the phase; leave it out");
     }
     settings.target().require(kind -> !kind.isExternal() || !hasScans(settings, phases)
-        || ExperimentPlan.workload(settings).mix().scan() > 0, "a phase with scans");
+        || WorkloadSettings.workload(settings).mix().scan() > 0, "a phase with scans");
   }
 
   /// About how many gets take as long as one operation of a mix.

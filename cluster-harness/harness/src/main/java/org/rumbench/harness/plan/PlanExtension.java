@@ -24,18 +24,13 @@ public interface PlanExtension {
         ALL.stream().flatMap(extension -> extension.metrics().stream()).map(Metric::stored).toList());
   }
 
-  /// What a cost model expects of one node of a large cell; empty for a small one, and without a model.
-  static Optional<Costs> costsOf(PlannedCell cell) {
-    return ALL.stream().flatMap(extension -> extension.costs(cell).stream()).findFirst();
-  }
-
   /// The phases that no study leaves out.
   static List<PhasePlan> withoutOmitted(Configuration settings, List<PhasePlan> phases) {
     return phases.stream().filter(phase -> ALL.stream().noneMatch(each -> each.omits(settings, phase))).toList();
   }
 
-  /// See [#costsOf].
-  default Optional<Costs> costs(PlannedCell cell) {
+  /// What a cost model expects of one node of a large cell.
+  default Optional<Costs> costs(String design, Configuration settings) {
     return Optional.empty();
   }
 

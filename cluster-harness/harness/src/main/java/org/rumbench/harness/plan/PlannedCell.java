@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.rumbench.engine.cost.Costs;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Goal;
 import org.rumbench.result.VariantCells;
@@ -58,6 +59,20 @@ public record PlannedCell(
   /// Its sweep point; for a variant, that of its default.
   public SortedMap<String, String> point() {
     return VariantCells.defaultPoint(sweep);
+  }
+
+  /// What the cells that share its base rate have in common.
+  public Map<String, String> rateGroup() {
+    Map<String, String> group = new TreeMap<>(point());
+    if (CommonRate.ACROSS_POINTS.in(configuration)) {
+      group.remove(Goal.POINT);
+    }
+    return group;
+  }
+
+  /// What a cost model expects of one of its nodes; empty for a small cell, and without a model.
+  public Optional<Costs> costs() {
+    return PlanExtension.ALL.stream().flatMap(each -> each.costs(design, configuration).stream()).findFirst();
   }
 
   /// Whether it is a variant with an offered rate that is known only when its default has run.

@@ -32,7 +32,7 @@ public final class PlannedChanges {
     this.settings = settings;
     String key = StudyPlan.needing(Need.MEMBERSHIP_CHANGES, settings).map(Key::name).orElse(KEY);
     settings.target().require(TargetKind::controlsNodes, key);
-    if (Settings.hasHomes(settings)) {
+    if (StoreKeys.hasHomes(settings)) {
       throw new UserException(key + " is set, but clients are tied to the initial nodes; change cluster.coordinator");
     }
     replication = TopologySettings.replication(settings);

@@ -59,7 +59,7 @@ public record PlannedFaults(List<PlannedFault> faults) {
         }
       }
     }
-    if (Settings.hasHomes(configuration) && faults.stream().filter(PlannedFault::isSplit).count() > 1) {
+    if (StoreKeys.hasHomes(configuration) && faults.stream().filter(PlannedFault::isSplit).count() > 1) {
       throw refused(configuration.text(KEY), "there are two partitions, but per-side results are "
           + "counted for only one; remove the others, or change cluster.coordinator");
     }
@@ -69,7 +69,7 @@ public record PlannedFaults(List<PlannedFault> faults) {
   /// What to say before a run in which clients on both sides of a split go on writing once it is over; empty if none
   /// do.
   public static String notice(Configuration configuration, List<PhasePlan> phases) {
-    if (!isDeclared(configuration) || !Settings.hasHomes(configuration)) {
+    if (!isDeclared(configuration) || !StoreKeys.hasHomes(configuration)) {
       return "";
     }
     String last = phases.getLast().name();

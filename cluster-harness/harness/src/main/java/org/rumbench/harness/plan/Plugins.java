@@ -128,7 +128,7 @@ public final class Plugins {
     try {
       Class<?> ignored = Class.forName(factory, true, loader);
     } catch (ClassNotFoundException | LinkageError e) {
-      String missingModule = ExternalEngines.missingModule(e, loader);
+      String missingModule = ExternalModule.missingModule(e, loader);
       throw new UserException("plugins: the engine " + factory + " of " + jar + " cannot be loaded"
           + (missingModule.isEmpty() ? ": " + e + "; put its dependencies next to it" : missingModule));
     }

@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.plan.Assignment.Layer;
+import org.rumbench.workload.system.WorkloadFiles;
 
 /// Merges the values given for a point, before any [Rule]. From the lowest precedence to the highest:
 ///
@@ -17,6 +21,9 @@ import org.rumbench.harness.plan.Assignment.Layer;
 /// 5. the point's or the sweep's values;
 /// 6. `--set`.
 record Precedence(Settings catalogue, WorkloadSettings workloads) {
+  /// The experiment's size and its key distribution apply to any workload.
+  private static final Pattern OF_EXPERIMENT = Pattern.compile(".*\\.(recordcount|hotspot\\w+|exponential\\.\\w+)");
+
   /// Synonyms and options that the `designs` share are resolved per layer, so that precedence holds for them too.
   PointSettings merge(List<Assignment> assignments, List<String> designs) {
     Map<String, String> texts = new TreeMap<>();
@@ -32,5 +39,13 @@ record Precedence(Settings catalogue, WorkloadSettings workloads) {
     Configuration assigned = new Configuration(catalogue.effective(List.of(texts)));
     Map<String, String> ofFile = workloads.fromFile(new PointSettings(assignments, assigned, layers, Set.of()));
     return new PointSettings(assignments, assigned.with(ofFile), layers, ofFile.keySet());
+  }
+
+  /// Whether a workload file of the command line replaces a fixed setting of the experiment, even if it leaves that
+  /// property at YCSB's default. An experiment that varies a property keeps the others, on which its points rely.
+  static Predicate<String> replacedByFile(ExperimentFile experiment, @Nullable String givenSpec) {
+    boolean replaces = givenSpec != null && !WorkloadFiles.isBuiltIn(givenSpec)
+        && experiment.varied().noneMatch(each -> each.key().startsWith(KeyNames.YCSB_PREFIX));
+    return key -> replaces && key.startsWith(KeyNames.YCSB_PREFIX) && !OF_EXPERIMENT.matcher(key).matches();
   }
 }

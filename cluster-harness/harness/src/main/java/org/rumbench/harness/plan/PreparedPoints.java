@@ -110,7 +110,7 @@ final class PreparedPoints {
   }
 
   private static boolean isWanted(PlannedPoint point) {
-    long bytes = DataSize.BYTES.in(point.configuration());
+    long bytes = WorkloadSettings.DATA_BYTES.in(point.configuration());
     return switch (MethodKeys.PREPARED.in(point.configuration())) {
       case "on" -> true;
       case "auto" -> bytes > 0;
@@ -123,7 +123,7 @@ final class PreparedPoints {
     Configuration settings = point.configuration();
     WorkloadSpec spec = point.workload();
     if (!settings.target().isRealCluster() || settings.target().isExternal()) {
-      return Optional.of("target is " + settings.text(Settings.TARGET));
+      return Optional.of("target is " + settings.text(KeyNames.TARGET));
     }
     if (NodeHosts.isOn(settings) || !StoreKeys.hasFiles(settings)) {
       return Optional.of("the nodes keep no files on this host");
@@ -194,13 +194,13 @@ final class PreparedPoints {
     CellScript whole = new MethodChoice(settings, List.of()).script(List.of(), List.of(), true, user.assignments());
     CellScript script = whole.on(new CellScript.Store(StoreRole.AGEING, name, 0), whole.load(), whole.warmUp());
     all.add(new PlannedPoint(user.label(), user.designs(), List.of(), user.settings(), settings,
-        ExperimentPlan.workload(settings), script).named(name));
+        WorkloadSettings.workload(settings), script).named(name));
     return all.getLast();
   }
 
   /// Everything that decides the files of a store.
   private static Object identity(PlannedPoint point, Configuration ageing) {
-    WorkloadSpec spec = ExperimentPlan.workload(ageing);
+    WorkloadSpec spec = WorkloadSettings.workload(ageing);
     Map<String, String> settings = new TreeMap<>(ageing.texts());
     settings.keySet().removeIf(key -> !key.matches("(engine|memory|data)\\..*|storage|durability|workload.seed"));
     CellScript script = new MethodChoice(ageing, List.of()).script();
@@ -235,7 +235,7 @@ final class PreparedPoints {
   private Configuration ageingSettings(PlannedPoint point) {
     Configuration settings = point.configuration();
     Map<String, String> changes = new TreeMap<>(Map.of(
-        Settings.TARGET, "engine",
+        KeyNames.TARGET, "engine",
         "workload.update", "whole-record",
         "workload.absentShare", "0",
         MethodKeys.IN_FLIGHT.name(), "1",
@@ -246,7 +246,7 @@ final class PreparedPoints {
         Turns.SETTING.name(), Turns.OFF));
     changes.putAll(overwritesOfAgeing(point));
     for (OperationType type : OperationType.values()) {
-      changes.put(Settings.YCSB_PREFIX + type.shareProperty(), type == OperationType.UPDATE ? "1" : "0");
+      changes.put(KeyNames.YCSB_PREFIX + type.shareProperty(), type == OperationType.UPDATE ? "1" : "0");
     }
     WorkloadSpec spec = point.workload();
     if (spec.requests().distribution() == RequestDistribution.LATEST && !WriteMix.mostlyOverwrites(spec)) {
@@ -254,7 +254,7 @@ final class PreparedPoints {
     }
     // An fsync per write and direct reads would take longer, and write the same bytes.
     changes.put("durability", settings.text("durability").replace("synced", "buffered"));
-    changes.put("storage", settings.text("storage").replace(DirectReads.STORAGE, "channel"));
+    changes.put("storage", settings.text("storage").replace(StoreKeys.DIRECT_READS, "channel"));
     changes.putAll(ExternalEngines.withoutDirectReads(settings));
     return settings.with(changes);
   }

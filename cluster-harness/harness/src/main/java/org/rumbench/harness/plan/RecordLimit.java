@@ -15,7 +15,7 @@ final class RecordLimit {
   /// Raises the limit to the largest record.
   static void derive(PointSettings point) {
     Configuration settings = point.current();
-    long neededBytes = ExperimentPlan.workload(settings).greatestRecordBytes();
+    long neededBytes = WorkloadSettings.workload(settings).greatestRecordBytes();
     if (!settings.target().isBare() && neededBytes > settings.longOf(KEY) && isPossible(settings, neededBytes)) {
       point.derive(Rule.RECORD_LIMIT, KEY, neededBytes);
     }

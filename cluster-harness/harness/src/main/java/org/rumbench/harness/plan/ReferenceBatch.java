@@ -17,7 +17,7 @@ final class ReferenceBatch {
       "the deletebatch for which deleteproportion and workload.countedOperations are stated; with another, both are "
           + "scaled so that as many records are inserted and deleted; 0: off").with(Key.Trait.SWITCH);
 
-  private static final String PROPORTION = Settings.YCSB_PREFIX + OperationType.DELETE.shareProperty();
+  private static final String PROPORTION = KeyNames.YCSB_PREFIX + OperationType.DELETE.shareProperty();
   private static final int MIN_BATCHES = 40;
   private static final MathContext DIGITS = new MathContext(12);
 

@@ -31,8 +31,8 @@ public enum RunOption {
       case ENGINES -> Map.of("engines", text);
       case NODES -> Map.of(ClusterSize.NODES, text);
       case REPLICAS -> Map.of(ClusterSize.REPLICAS, text);
-      case READ_QUORUM -> Map.of(ClusterSize.READ, text);
-      case WRITE_QUORUM -> Map.of(ClusterSize.WRITE, text);
+      case READ_QUORUM -> Map.of(Levels.READ, text);
+      case WRITE_QUORUM -> Map.of(Levels.WRITE, text);
       case THREADS -> Map.of(Concurrency.THREADS.name(), text);
       case ZIPF -> Map.of(WorkloadSettings.ZIPF.name(), text);
       case KEY_BYTES -> Map.of("workload.keyBytes", text);
@@ -43,7 +43,7 @@ public enum RunOption {
       case DATA -> {
         UserException.require(!text.matches("[1-9][0-9]{0,3}"),
             "--data " + text + " would be bytes; add a unit, such as " + text + "MB");
-        yield Map.of(DataSize.BYTES.name(), text);
+        yield Map.of(WorkloadSettings.DATA_BYTES.name(), text);
       }
       case MEMORY -> {
         UserException.require(!text.matches("[0-9]{7,}"), "--memory " + text + " would be MiB; add a unit");

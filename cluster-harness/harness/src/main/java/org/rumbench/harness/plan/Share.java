@@ -53,7 +53,8 @@ public record Share(int driver, int drivers) {
       return;
     }
     if (!settings.target().isExternal()) {
-      throw new UserException("the load of target=" + settings.text(Settings.TARGET) + " cannot be shared: its nodes live in the "
+      throw new UserException("the load of target=" + settings.text(KeyNames.TARGET)
+          + " cannot be shared: its nodes live in the "
           + "process of the driver; set target=cassandra and cassandra.contactPoints");
     }
     settings.texts().forEach((key, text) -> {

@@ -36,7 +36,7 @@ public final class SpaceLadders {
   /// A step's options as arguments of `run`.
   public static String arguments(String design, Map<String, String> options) {
     return new TreeMap<>(options).entrySet().stream()
-        .map(each -> "--set " + Settings.ENGINE_PREFIX + design + "." + each).collect(Collectors.joining(" "));
+        .map(each -> "--set " + KeyNames.ENGINE_PREFIX + design + "." + each).collect(Collectors.joining(" "));
   }
 
   /// The key under which a run records the [#arguments] of a step.
@@ -57,7 +57,7 @@ public final class SpaceLadders {
     Map<String, String> texts = new TreeMap<>();
     for (EngineFactory design : settings.longOf(KEY) == 0 ? List.<EngineFactory>of() : designs) {
       Map<String, String> options = of(design).getOrDefault(settings.longOf(KEY), Map.of());
-      options.forEach((name, text) -> texts.put(Settings.ENGINE_PREFIX + design.name() + "." + name, text));
+      options.forEach((name, text) -> texts.put(KeyNames.ENGINE_PREFIX + design.name() + "." + name, text));
     }
     point.replace(Rule.SPACE_STEP, texts);
   }

@@ -13,6 +13,7 @@ import static org.rumbench.harness.plan.Key.text;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.rumbench.cluster.Heartbeats;
 import org.rumbench.cluster.PurgeConfig;
 import org.rumbench.cluster.ReadPolicy;
 import org.rumbench.cluster.RepairConfig;
@@ -21,6 +22,10 @@ import org.rumbench.harness.plan.StudyPlan.Need;
 
 /// The keys that describe a store rather than a run.
 public final class StoreKeys {
+  private static final String HOME = "home";
+  /// The value of `storage` whose reads bypass the page cache.
+  public static final String DIRECT_READS = "direct-reads";
+
   public static final Key<Long> REPAIR_INTERVAL =
       count("cluster.repairSeconds", 0, "pause between two rounds of anti-entropy; 0: off");
   public static final Key<Long> PURGE_INTERVAL =
@@ -99,7 +104,7 @@ public final class StoreKeys {
       positive("cluster.backgroundThreads", 2, "threads for flushes, compactions, merges and value-log GC; of two or "
           + "more, a quarter (at least one) only flush, as in RocksDB")
           .atMost(MAX_VALUE),
-      choice("cluster.coordinator", "replica", List.of("replica", "any", Settings.HOME),
+      choice("cluster.coordinator", "replica", List.of("replica", "any", HOME),
           "coordinator of a request: a replica of the key, or all nodes in turn; home: each node has "
               + "separate clients, which take turns and never fail over"),
       choice("cluster.readRepair", "async", List.of("async", "blocking", "off"),
@@ -175,5 +180,15 @@ public final class StoreKeys {
 
   static boolean hasFiles(Configuration settings) {
     return !settings.text("storage").equals("memory");
+  }
+
+  /// Whether each client belongs to one node and asks no other.
+  public static boolean hasHomes(Configuration configuration) {
+    return configuration.text("cluster.coordinator").equals(HOME);
+  }
+
+  /// The value of `cluster.heartbeats`.
+  public static Heartbeats heartbeats(Configuration settings) {
+    return settings.text("cluster.heartbeats").equals("gossip") ? Heartbeats.GOSSIP : Heartbeats.ALL_TO_ALL;
   }
 }

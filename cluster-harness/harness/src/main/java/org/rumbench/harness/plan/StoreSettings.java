@@ -56,7 +56,7 @@ public final class StoreSettings {
   public static void checkNodeLimit(Configuration settings) {
     UserException.require(settings.longOf("cluster.nodes") <= settings.target().maxNodes, String.format(Locale.ROOT,
         "cluster.nodes is %,d, above the limit of %,d for target %s; lower it", settings.longOf("cluster.nodes"),
-        settings.target().maxNodes, settings.text(Settings.TARGET)));
+        settings.target().maxNodes, settings.text(KeyNames.TARGET)));
   }
 
   private static void checkAtMost(Configuration settings, String key, String bound, String symbol) {
@@ -66,7 +66,7 @@ public final class StoreSettings {
 
   /// A design's effective options; refuses those that it cannot open with.
   public static EngineOptions options(EngineFactory design, Configuration settings) {
-    String prefix = Settings.ENGINE_PREFIX + design.name();
+    String prefix = KeyNames.ENGINE_PREFIX + design.name();
     try {
       EngineOptions options = EngineOptions.of(design.options(), settings.under(prefix + "."));
       design.checkOptions(options);
@@ -84,7 +84,7 @@ public final class StoreSettings {
 
   /// A design's options as they will run; an external engine tries the user's own here.
   public static EffectiveOptions effectiveOptions(EngineFactory design, Configuration settings) {
-    String prefix = Settings.ENGINE_PREFIX + design.name();
+    String prefix = KeyNames.ENGINE_PREFIX + design.name();
     EngineFactory factory = settings.target().isBare() ? design : design.forReplica();
     try {
       return factory.effectiveOptions(EngineOptions.of(design.options(), settings.under(prefix + ".")));
@@ -147,7 +147,7 @@ public final class StoreSettings {
             new ClusterConfig.Limits(settings.intOf("cluster.timeoutMillis"), queue,
                 defaults.limits().maxRequestsInFlight(), settings.intOf("cluster.maxRecordBytes"),
                 settings.text("cluster.slowReplicas").equals("refuse") ? SlowReplicas.REFUSE : SlowReplicas.WAIT))
-        .withHeartbeats(Settings.heartbeats(settings))
+        .withHeartbeats(StoreKeys.heartbeats(settings))
         .withRepair(new RepairConfig(TimeUnit.SECONDS.toMillis(StoreKeys.REPAIR_INTERVAL.in(settings)),
             StoreKeys.REPAIR_RATE.in(settings), StoreKeys.REPAIR_LEAVES.in(settings).intValue(),
             StoreKeys.REPAIR_LISTING.in(settings)))

@@ -91,19 +91,18 @@ final class TracePhases {
   }
 
   /// Says where the phases of a point do not each see the whole trace.
-  static List<String> notices(PlannedPoint point) {
-    Configuration settings = point.configuration();
+  static List<String> notices(Configuration settings, List<PhasePlan> phases) {
     if (!TraceSettings.isOn(settings)) {
       return List.of();
     }
     List<String> notices = new ArrayList<>();
-    if (point.phases().size() > 1) {
+    if (phases.size() > 1) {
       notices.add("each phase replays another part of the trace, so their results come from different requests; "
           + "the experiment replay has one phase");
     }
     TraceReplay replay = TraceSettings.replay(settings);
     long position = 0;
-    for (PhasePlan phase : point.phases()) {
+    for (PhasePlan phase : phases) {
       long count = settings.longOf(phase.name() + ".operations");
       long seconds = settings.longOf(phase.name() + ".seconds");
       if (seconds < (phase.isRecorded(settings) ? replay.seconds(position, count) : TraceSettings.UNLIMITED_SECONDS)) {
@@ -112,7 +111,7 @@ final class TracePhases {
       position += count;
     }
     if (position < replay.trace().summary().operations()) {
-      notices.add(point.phases().getLast().name() + ".operations ends the trace early");
+      notices.add(phases.getLast().name() + ".operations ends the trace early");
     }
     return notices;
   }

@@ -42,7 +42,7 @@ public final class TraceSettings {
 
   private static final Set<String> GENERATOR_KEYS = Set.of(WorkloadSettings.SPEC, WorkloadSettings.RECORDS,
       WorkloadSettings.DISTRIBUTION, "workload.update", "workload.keyBytes", "workload.absentShare",
-      "workload.zipf", "workload.overwrites", "memory.dataRatio", DataSize.BYTES.name());
+      "workload.zipf", "workload.overwrites", "memory.dataRatio", WorkloadSettings.DATA_BYTES.name());
 
   /// Opening reads the whole file, and a run needs the summary even after the file has gone.
   private static final Map<String, Trace> BY_DIGEST = new ConcurrentHashMap<>();
@@ -61,7 +61,7 @@ public final class TraceSettings {
 
   /// Whether a key describes the generated workload that a trace has replaced.
   static boolean replaces(Configuration settings, String key) {
-    return isOn(settings) && (GENERATOR_KEYS.contains(key) || key.startsWith(Settings.YCSB_PREFIX));
+    return isOn(settings) && (GENERATOR_KEYS.contains(key) || key.startsWith(KeyNames.YCSB_PREFIX));
   }
 
   /// The replay of a planned cell. Refuses a file that has changed since planning.
@@ -130,7 +130,7 @@ public final class TraceSettings {
   private static void checkCluster(Configuration settings, TraceReplay replay) {
     boolean isExternal = settings.target().isExternal();
     if (replay.hasTtls() && (isExternal || !settings.text("version.mode").equals("last-write-wins"))) {
-      String key = isExternal ? Settings.TARGET : "version.mode";
+      String key = isExternal ? KeyNames.TARGET : "version.mode";
       throw new UserException(
           key + "=" + settings.text(key) + " does not support the trace's TTLs; set " + TTL + "=false to ignore them");
     }

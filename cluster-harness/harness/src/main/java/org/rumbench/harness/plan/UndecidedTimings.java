@@ -16,7 +16,7 @@ final class UndecidedTimings {
   private UndecidedTimings() {}
 
   static boolean areSkipped(Configuration base) {
-    return SKIP.in(base) && Variants.SETTING.in(base) && base.intOf("run.repeats") < DECIDING_REPEATS;
+    return SKIP.in(base) && MethodKeys.WHAT_IF.in(base) && base.intOf("run.repeats") < DECIDING_REPEATS;
   }
 
   /// Shortens the phases, unless the command line asks for timings. A trace is replayed whole.

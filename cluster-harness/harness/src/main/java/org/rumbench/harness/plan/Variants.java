@@ -22,17 +22,10 @@ import org.rumbench.result.VariantCells;
 /// A variant is applied to the effective settings of its point, so nothing that was derived from them changes: not the
 /// number of records, the memory budget or the method.
 public final class Variants {
-  /// The setting behind `--what-if`.
-  public static final Key<Boolean> SETTING = Key.bool("whatIf", false,
-      "also measure the variants of each design, and say which dominate its default or reverse a ranking")
-      .perRun("move it to settings").with(Key.Trait.SWITCH);
-
   static final String SEED = "workload.seed";
 
   /// A label is part of file names.
   private static final int MAX_LABEL_LENGTH = 60;
-  /// The option of an external engine that holds lines of its own options file, separated by `;`.
-  static final String OWN_LINES = "changes";
 
   private final Map<String, List<Assignment>> ofFile;
   /// By the design and the sweep point of their default.
@@ -44,15 +37,15 @@ public final class Variants {
     this.ofFile = ofFile;
   }
 
-  /// The variants of all points; none unless [#SETTING] is on. `ofFile` has the file's, checked and by label.
+  /// The variants of all points; none unless [MethodKeys#WHAT_IF] is on. `ofFile` has the file's, checked and by label.
   static Variants plan(
       Map<String, List<Assignment>> ofFile, Configuration base, List<PlannedPoint> points,
       List<EngineFactory> designs) {
     ofFile.values().stream().flatMap(List::stream).forEach(each -> UserException.require(
-        each.key().startsWith(Settings.ENGINE_PREFIX) || each.key().equals(SEED),
+        each.key().startsWith(KeyNames.ENGINE_PREFIX) || each.key().equals(SEED),
         each.origin() + ": a variant sets engine options or " + SEED + "; vary " + each.key() + " in points"));
     Variants variants = new Variants(ofFile);
-    if (!SETTING.in(base)) {
+    if (!MethodKeys.WHAT_IF.in(base)) {
       if (!ofFile.isEmpty()) {
         variants.notices.add("the variants run only with --what-if");
       }
@@ -205,7 +198,7 @@ public final class Variants {
   private PlannedPoint planned(PlannedPoint point, EngineFactory design, Variant variant, Map<String, String> changes) {
     for (Assignment each : point.assignments()) {
       boolean isChanged = changes.keySet().stream()
-          .anyMatch(key -> each.key().equals(key) || each.key().equals(Settings.sharedKeyOf(key)));
+          .anyMatch(key -> each.key().equals(key) || each.key().equals(KeyNames.sharedKeyOf(key)));
       UserException.require(each.layer() != Assignment.Layer.SWEEP || !isChanged,
           "the experiment sweeps " + each.key());
     }
@@ -228,7 +221,7 @@ public final class Variants {
   }
 
   private static String recipe(EngineFactory design, Map<String, String> changes) {
-    String lines = changes.get(prefix(design) + OWN_LINES);
+    String lines = changes.get(prefix(design) + ExternalModule.OWN_LINES);
     if (design.isOutside() && lines != null && changes.size() == 1) {
       return lines.replaceAll(";\\s*", ";").replaceAll(";(?![^{]*})", "; ");
     }
@@ -240,6 +233,6 @@ public final class Variants {
   }
 
   private static String prefix(EngineFactory design) {
-    return Settings.ENGINE_PREFIX + design.name() + ".";
+    return KeyNames.ENGINE_PREFIX + design.name() + ".";
   }
 }

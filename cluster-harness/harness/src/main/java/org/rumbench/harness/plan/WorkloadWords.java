@@ -58,17 +58,17 @@ public final class WorkloadWords {
 
   /// Whether it is one of A to F, with other operations or keys.
   public static boolean isModified(Configuration settings) {
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     return isLetter(spec) && !(hasStockMix(settings, spec) && hasStockKeys(spec));
   }
 
   static boolean isYcsb(Configuration settings) {
-    return isLetter(ExperimentPlan.workload(settings)) && !isModified(settings);
+    return isLetter(WorkloadSettings.workload(settings)) && !isModified(settings);
   }
 
   /// `YCSB D`, `D with uniform keys`, `a modified D`, or the name of a file.
   static String title(Configuration settings) {
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     if (!isLetter(spec)) {
       return "the workload " + spec.name();
     }
@@ -80,21 +80,22 @@ public final class WorkloadWords {
         + (hasStockKeys(spec) ? "" : " with " + keys(spec.requests()));
   }
 
-  /// The experiment's labels, corrected where they would name a YCSB workload that does not run.
-  public static SortedMap<String, String> labels(ExperimentPlan plan) {
+  /// The experiment's labels and the `added` ones, corrected where they would name a YCSB workload that does not run.
+  static SortedMap<String, String> labels(
+      ExperimentFile experiment, Map<String, String> added, List<PlannedCell> cells) {
     Map<String, Set<String>> titlesByLabel = new HashMap<>();
-    SortedMap<String, String> labels = plan.experiment().labels();
-    labels.putAll(PreparedPoints.labels(plan));
-    for (PlannedCell cell : plan.cells()) {
+    SortedMap<String, String> labels = experiment.labels();
+    labels.putAll(added);
+    for (PlannedCell cell : cells) {
       String swept = cell.sweep().get(WorkloadSettings.SPEC);
       String name = swept == null ? cell.sweep().get(Goal.POINT) : WorkloadSettings.SPEC + "=" + swept;
       if (name == null || cell.repeat() > 1 || cell.script().agesForOthers()
-          || !isLetter(ExperimentPlan.workload(cell.configuration()))) {
+          || !isLetter(WorkloadSettings.workload(cell.configuration()))) {
         continue;
       }
       String letter = cell.configuration().text(WorkloadSettings.SPEC).toUpperCase(Locale.ROOT);
       String stock = "YCSB " + letter;
-      String label = plan.experiment().labels().getOrDefault(name, swept == null ? "" : stock);
+      String label = experiment.labels().getOrDefault(name, swept == null ? "" : stock);
       Set<String> titles = titlesByLabel.computeIfAbsent(name, _ -> new HashSet<>());
       titles.add(title(cell.configuration()));
       // With several titles, another swept key names the difference.
@@ -122,7 +123,7 @@ public final class WorkloadWords {
   private static boolean hasStockMix(Configuration settings, WorkloadSpec spec) {
     OperationMix stock = stock(spec).mix();
     List<PhasePlan> phases = settings.texts().keySet().stream()
-        .filter(key -> key.endsWith(PhaseWork.MIX) && key.indexOf('.') == key.lastIndexOf('.'))
+        .filter(key -> key.endsWith(PhasePlan.MIX) && key.indexOf('.') == key.lastIndexOf('.'))
         .map(key -> PhasePlan.named(key.substring(0, key.indexOf('.'))))
         .toList();
     return spec.absentShare() == 0 && PhaseWork.mixes(settings, phases)

@@ -64,7 +64,7 @@ record YamlValue(
   }
 
   boolean isMix() {
-    return field.endsWith(PhaseWork.MIX);
+    return field.endsWith(PhasePlan.MIX);
   }
 
   List<YamlValue> list() {

@@ -53,7 +53,7 @@ public final class ZeroValues {
     if (!apply(design, settings)) {
       return 1;
     }
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     RecordShape shape = spec.shape();
     boolean isTrace = spec.replay() != null;
     double recordBytes = (double) spec.meanRecordBytes();

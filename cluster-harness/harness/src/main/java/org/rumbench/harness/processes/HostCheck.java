@@ -15,6 +15,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.WorkloadSettings;
 
 /// Asks the hosts of a run, before anything is measured, whether they can take its nodes.
 public final class HostCheck {
@@ -59,7 +60,8 @@ public final class HostCheck {
         "the clock of %s is %.1f s %s; synchronize it, such as with NTP", name, Math.abs(skewMillis) / 1e3, skewMillis > 0 ? "ahead" : "behind"));
     Machine machine = host.machine();
     for (Configuration cell : cells) {
-      double neededBytes = ExperimentPlan.workload(cell).loadedBytes() * (1 - cell.doubleOf("workload.valueCompressibility"))
+      double neededBytes = WorkloadSettings.workload(cell).loadedBytes()
+          * (1 - cell.doubleOf("workload.valueCompressibility"))
           * nodesOnHost * cell.longOf("cluster.replicas") / cell.longOf("cluster.nodes");
       UserException.require(cell.text("storage").equals("memory") || neededBytes <= host.usableBytes(), String.format(Locale.ROOT,
           "%s needs %,.0f MB for its records, and has %,d MB free; free some, lower workload.records or set %s", name,

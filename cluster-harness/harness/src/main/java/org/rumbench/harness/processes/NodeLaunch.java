@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExternalEngines;
+import org.rumbench.harness.plan.ExternalModule;
 import org.rumbench.harness.plan.NodeHosts;
 
 /// How the processes of one node are started.
@@ -24,7 +24,7 @@ record NodeLaunch(String name, List<String> launcher, List<String> jvmFlags, Str
     List<String> addresses = RunCredentials.addresses(settings);
     RunCredentials credentials = RunCredentials.of(settings, addresses);
     String parent = NodeHosts.DIRECTORY.in(settings).replaceFirst("^-$", "");
-    List<String> files = settings.texts().entrySet().stream().filter(each -> ExternalEngines.namesFile(each.getKey()))
+    List<String> files = settings.texts().entrySet().stream().filter(each -> ExternalModule.namesFile(each.getKey()))
         .map(Map.Entry::getValue).distinct().toList();
     return IntStream.range(0, addresses.size()).mapToObj(id -> new NodeLaunch(
         "node-" + id + (isOn ? " on " + NodeHosts.of(settings).get(id) : ""), isOn ? NodeHosts.command(settings, id) : List.of(), jvmFlags,

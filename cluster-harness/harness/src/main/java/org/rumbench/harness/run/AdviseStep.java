@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.answer.TailCommand;
 import org.rumbench.analysis.text.ShellWords;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.TraceSettings;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.workload.system.WorkloadFiles;
 
 /// The `advise` command that ends a run of the user's workload, and forecasts the same workload on a real node.
@@ -30,7 +30,7 @@ final class AdviseStep {
     boolean isTrace = TraceSettings.isOn(settings);
     String name = run.given().get(isTrace ? TraceSettings.KEY : SPEC);
     boolean hasPoints = cells.stream().map(PlannedCell::sweep).distinct().count() > 1;
-    if (name == null || !isAtHand(name) || hasPoints || ExperimentPlan.workload(settings).queue().hasBatches()) {
+    if (name == null || !isAtHand(name) || hasPoints || WorkloadSettings.workload(settings).queue().hasBatches()) {
       return "";
     }
     String word = ShellWords.quoted(name);
@@ -47,7 +47,7 @@ final class AdviseStep {
   /// What the user or the experiment changed in the workload, such as blind updates, which `advise` does not assume.
   private static String options(PlannedRun run, Configuration settings) {
     Set<String> stated = Stream.of(run.plan().experiment().settings(), run.given())
-        .flatMap(each -> each.keySet().stream()).map(Settings::keyOf).collect(Collectors.toSet());
+        .flatMap(each -> each.keySet().stream()).map(KeyNames::keyOf).collect(Collectors.toSet());
     Map<String, String> rest = TailCommand.conditions(settings.texts());
     rest.keySet().removeIf(key -> !key.startsWith("workload.") || key.equals(SPEC) || !stated.contains(key));
     StringBuilder line = new StringBuilder();
@@ -57,7 +57,7 @@ final class AdviseStep {
       rest.keySet().removeAll(ofValueBytes.keySet());
       line.append(" --value-bytes ").append(ShellWords.quoted(valueBytes));
     }
-    if (ExperimentPlan.workload(settings).mix().update() == 0) {
+    if (WorkloadSettings.workload(settings).mix().update() == 0) {
       rest.remove(TailCommand.UPDATE);
     }
     rest.forEach((key, text) -> line.append(" --set ").append(ShellWords.quoted(key + "=" + text)));

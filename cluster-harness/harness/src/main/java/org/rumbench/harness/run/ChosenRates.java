@@ -44,7 +44,7 @@ final class ChosenRates {
   /// The cell with its recorded rates, and with the base rate of its point if that is chosen already.
   PlannedCell apply(PlannedCell cell) {
     String base = Optional.ofNullable(baseByPoint.get(cell.point()))
-        .or(() -> Optional.ofNullable(baseByGroup.get(CommonRate.group(cell))))
+        .or(() -> Optional.ofNullable(baseByGroup.get(cell.rateGroup())))
         .filter(_ -> cell.configuration().doubleOf(CommonRate.BASE) == 0 || baseByPoint.containsKey(cell.point()))
         .orElse(null);
     return recorded.apply(base == null ? cell : cell.with(Map.of(CommonRate.BASE, base)));
@@ -52,13 +52,13 @@ final class ChosenRates {
 
   /// Takes note of the base rate that a running cell has chosen. Returns whether it is the first for its group.
   boolean onAnnounced(PlannedCell cell, double base) {
-    return announcedByGroup.putIfAbsent(CommonRate.group(cell), new Announced(cell.id(), plain(base))) == null;
+    return announcedByGroup.putIfAbsent(cell.rateGroup(), new Announced(cell.id(), plain(base))) == null;
   }
 
   /// As [#apply], but also with a base rate that a running cell has announced.
   PlannedCell applyAnnounced(PlannedCell cell) {
     PlannedCell applied = apply(cell);
-    Announced announced = announcedByGroup.get(CommonRate.group(cell));
+    Announced announced = announcedByGroup.get(cell.rateGroup());
     boolean isOpen = applied.configuration().doubleOf(CommonRate.BASE) == 0;
     return announced != null && isOpen ? applied.with(Map.of(CommonRate.BASE, announced.base)) : applied;
   }
@@ -84,21 +84,21 @@ final class ChosenRates {
     String text = plain(base);
     baseByPoint.put(planned.point(), text);
     if (isFirst) {
-      baseByGroup.put(CommonRate.group(planned), text);
+      baseByGroup.put(planned.rateGroup(), text);
     }
     double rate = common.stream().mapToDouble(phase -> CommonRate.of(configuration, phase, base)).min().orElseThrow();
     // Each of several drivers chooses its own part of the rate, and none of them knows the total.
     if (share.isPart()) {
       return Optional.empty();
     }
-    boolean isOfWholeRun = CommonRate.group(planned).isEmpty();
+    boolean isOfWholeRun = planned.rateGroup().isEmpty();
     if (isOfWholeRun && base != planned.configuration().doubleOf(CommonRate.BASE)) {
       settings.put(CommonRate.BASE, text);
     }
     if (isFirst) {
       // With several points, --set would give them all this one's rate.
       String hint = isOfWholeRun ? "repeat it with --set" : "this point has";
-      Announced announced = announcedByGroup.get(CommonRate.group(planned));
+      Announced announced = announcedByGroup.get(planned.rateGroup());
       String chooser = announced == null ? cell.id() : announced.cellId;
       return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
           rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : chooser, hint,

@@ -12,10 +12,9 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DataSize;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.JvmMemory;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.NodeHosts;
-import org.rumbench.harness.plan.PlanExtension;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.TraceSettings;
 
 /// Refuses a plan with a cell that would run out of this machine's memory or open files.
@@ -41,7 +40,7 @@ record MachineLimits(long memoryMib, long maxOpenFiles) {
     for (PlannedCell cell : plan.cells()) {
       if (cell.repeat() == 1 && !NodeHosts.isOn(cell.configuration())) {
         checkMemory(cell);
-        PlanExtension.costsOf(cell).ifPresent(costs -> checkOpenFiles(cell, costs));
+        cell.costs().ifPresent(costs -> checkOpenFiles(cell, costs));
       }
     }
   }
@@ -60,7 +59,7 @@ record MachineLimits(long memoryMib, long maxOpenFiles) {
   /// Every data file stays open, and under direct reads twice.
   private void checkOpenFiles(PlannedCell cell, Costs costs) {
     Configuration settings = cell.configuration();
-    String prefix = Settings.ENGINE_PREFIX + cell.design() + ".";
+    String prefix = KeyNames.ENGINE_PREFIX + cell.design() + ".";
     EngineOptions options = new EngineOptions(settings.under(prefix));
     long descriptors = switch (settings.text("storage")) {
       case "memory" -> 0;

@@ -3,10 +3,10 @@ package org.rumbench.harness.run;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.WorkloadSpec;
 
@@ -15,7 +15,7 @@ final class OperationText {
   private OperationText() {}
 
   static String updates(PlannedCell cell) {
-    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    WorkloadSpec spec = WorkloadSettings.workload(cell.configuration());
     if (spec.replay() != null || spec.mix().update() == 0) {
       return "";
     }
@@ -25,7 +25,7 @@ final class OperationText {
   }
 
   static String scans(PlannedCell cell) {
-    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    WorkloadSpec spec = WorkloadSettings.workload(cell.configuration());
     if (spec.replay() != null || !PhaseWork.hasScans(cell.configuration(), cell.phases())) {
       return "";
     }
@@ -37,7 +37,7 @@ final class OperationText {
   }
 
   static String deletes(PlannedCell cell) {
-    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    WorkloadSpec spec = WorkloadSettings.workload(cell.configuration());
     OperationMix mix = spec.mix();
     if (spec.replay() != null || mix.delete() == 0) {
       return "";
@@ -55,7 +55,7 @@ final class OperationText {
   }
 
   static String keys(PlannedCell cell) {
-    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    WorkloadSpec spec = WorkloadSettings.workload(cell.configuration());
     return spec.replay() != null || spec.keyBytes() == 0
         ? ""
         : spec.keyBytes() + " bytes, loaded in " + (spec.isOrdered() ? "key order" : "random order");
@@ -63,7 +63,7 @@ final class OperationText {
 
   /// The YCSB properties that are set for a cell and have an effect on it.
   static Stream<String> usedProperties(PlannedCell cell) {
-    List<String> ignored = ExperimentPlan.workload(cell.configuration()).ignored();
-    return cell.configuration().under(Settings.YCSB_PREFIX).keySet().stream().filter(name -> !ignored.contains(name));
+    List<String> ignored = WorkloadSettings.workload(cell.configuration()).ignored();
+    return cell.configuration().under(KeyNames.YCSB_PREFIX).keySet().stream().filter(name -> !ignored.contains(name));
   }
 }

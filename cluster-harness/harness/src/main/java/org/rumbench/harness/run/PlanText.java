@@ -39,6 +39,7 @@ import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.EqualTerms;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExternalEngines;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MeasuredPhase;
 import org.rumbench.harness.plan.MemoryBudget;
@@ -59,6 +60,7 @@ import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.result.ImportWarning;
 import org.rumbench.result.Phase;
@@ -231,7 +233,7 @@ public final class PlanText {
     ExperimentPlan plan = whole.defaults().withoutAgeing();
     List<String> lines = new ArrayList<>();
     plan.reasons().values().stream().flatMap(reasons -> reasons.keySet().stream()).distinct().sorted()
-        .filter(key -> plan.designs().stream().anyMatch(design -> Settings.concerns(key, design)))
+        .filter(key -> plan.designs().stream().anyMatch(design -> KeyNames.concerns(key, design)))
         .forEach(key -> add(lines, plan, "derived " + key, cell -> valueAndReason(plan, cell, key)));
     return lines;
   }
@@ -320,7 +322,7 @@ public final class PlanText {
   }
 
   private static String workload(Configuration configuration) {
-    WorkloadSpec spec = ExperimentPlan.workload(configuration);
+    WorkloadSpec spec = WorkloadSettings.workload(configuration);
     String absent = spec.absentShare() == 0 ? "" : ", " + percent(spec.absentShare()) + " of the reads for absent keys";
     String mix = StudyPlan.ownPhase(configuration).map(StudyPlan.OwnPhase::operations)
         .orElse(spec.name() + (WorkloadWords.isModified(configuration) ? ", modified: " : ": ") + mix(spec.mix()));
@@ -329,7 +331,7 @@ public final class PlanText {
   }
 
   private static String records(Configuration configuration) {
-    WorkloadSpec spec = ExperimentPlan.workload(configuration);
+    WorkloadSpec spec = WorkloadSettings.workload(configuration);
     RecordShape shape = spec.shape();
     double nodesPerCopy = MemoryBudget.nodesPerCopy(configuration);
     return String.format(Locale.ROOT, "%,d loaded%s, %s of %s%,d bytes each%s; %s with keys%s", spec.insertCount(),
@@ -374,7 +376,7 @@ public final class PlanText {
     return "prepared stores: one per design, aged by %s uncounted and %s counted unsynced overwrites, with %s"
         .formatted(Units.number(ageing.script().overwrites(CellScript.Kind.PRECONDITIONING)),
             Units.number(ageing.script().overwrites(CellScript.Kind.COUNTED) / MethodChoice.ALLOWANCE),
-            WorkloadWords.keys(ExperimentPlan.workload(settings).requests()));
+            WorkloadWords.keys(WorkloadSettings.workload(settings).requests()));
   }
 
   private static String ageing(PlannedCell cell) {
@@ -464,7 +466,7 @@ public final class PlanText {
         Stream.of(Concurrency.THREAD_COUNT), plan.cells().stream().flatMap(OperationText::usedProperties))
         .collect(Collectors.toSet());
     for (PlannedCell cell : plan.cells()) {
-      WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+      WorkloadSpec spec = WorkloadSettings.workload(cell.configuration());
       if (spec.replay() == null && spec.insertCount() < spec.records()) {
         notices.add("reads include records that are not loaded, and return not found");
       }

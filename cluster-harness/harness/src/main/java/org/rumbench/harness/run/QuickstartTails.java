@@ -13,9 +13,9 @@ import org.rumbench.analysis.text.ShellWords;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.result.AbandonedRun;
 import org.rumbench.result.Directories;
 import org.rumbench.result.PendingRun;
@@ -38,7 +38,7 @@ public record QuickstartTails(ExperimentPlan plan, Map<String, String> given, Li
 
   /// Whether a new run of this experiment with these `--set` arguments has a simulation.
   static boolean follows(String experiment, Map<String, String> given) {
-    return experiment.equals(QUICKSTART) && given.keySet().stream().map(Settings::keyOf).allMatch(FREE_KEYS::contains);
+    return experiment.equals(QUICKSTART) && given.keySet().stream().map(KeyNames::keyOf).allMatch(FREE_KEYS::contains);
   }
 
   /// Empty if none of the measured designs can be simulated. `experiments` is the directory of the built-in ones.

@@ -19,12 +19,11 @@ import org.rumbench.harness.plan.CommandSweep;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExplicitKeys;
 import org.rumbench.harness.plan.ExternalEngines;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
-import org.rumbench.harness.plan.Settings;
-import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.result.CacheState;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Experiment;
@@ -62,7 +61,7 @@ final class RecordAssembly {
     this.plan = run.plan();
     this.planLines = PlanText.lines(plan);
     this.planFacts = PlanText.facts(plan, notices);
-    this.labels = WorkloadWords.labels(plan);
+    this.labels = plan.labels();
     this.id = id;
     this.machine = machine;
     this.startTime = startTime;
@@ -110,7 +109,7 @@ final class RecordAssembly {
       cell.configuration().texts().forEach((key, text) -> {
         boolean differs =
             !text.equals(plan.base().texts().get(key)) || cell.sweep().containsKey(key) || varied.contains(key);
-        if (differs && Settings.concerns(key, cell.design())) {
+        if (differs && KeyNames.concerns(key, cell.design())) {
           points.computeIfAbsent(cell.sweep(), _ -> new TreeMap<>()).put(key, Redaction.setting(key, text));
         }
       });

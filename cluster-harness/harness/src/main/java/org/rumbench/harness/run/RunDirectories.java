@@ -25,9 +25,10 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.JvmMemory;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.NodeHosts;
-import org.rumbench.harness.plan.PlanExtension;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.Directories;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunStore;
@@ -205,7 +206,7 @@ final class RunDirectories implements AutoCloseable {
   /// Refuses a data directory that lacks the direct I/O that the cell needs.
   private static void checkDirectIo(String key, @Nullable Path named, Path data, Configuration configuration)
       throws IOException {
-    if (configuration.text("storage").equals(DirectReads.STORAGE) && !Emulation.isOn(configuration)) {
+    if (configuration.text("storage").equals(StoreKeys.DIRECT_READS) && !Emulation.isOn(configuration)) {
       DirectReadStorage.obstacle(data).ifPresent(reason -> {
         throw new UserException(key + " " + named + ": " + reason + "; storage=direct-reads needs " + key
             + " on a disk under Linux, such as ext4 or XFS");
@@ -257,7 +258,7 @@ final class RunDirectories implements AutoCloseable {
     long copies = configuration.target().isBare() ? 1 : configuration.longOf("cluster.replicas");
     long nodes = configuration.target().isBare() ? 1 : configuration.longOf("cluster.nodes");
     double stored = 1 - configuration.doubleOf("workload.valueCompressibility");
-    double needed = ExperimentPlan.workload(configuration).loadedBytes() * stored * copies / Math.min(count, nodes);
+    double needed = WorkloadSettings.workload(configuration).loadedBytes() * stored * copies / Math.min(count, nodes);
     long limit = configuration.longOf("data.limitMiB") << 20;
     long usable = usableBytes(named) / cells;
     long free = limit == 0 ? usable : Math.min(usable, limit * nodes);
@@ -285,7 +286,7 @@ final class RunDirectories implements AutoCloseable {
   private static double peakBytes(PlannedCell cell, int count) {
     Configuration settings = cell.configuration();
     long nodes = settings.target().isBare() ? 1 : settings.longOf("cluster.nodes");
-    return PlanExtension.costsOf(cell).map(Costs::peakDiskBytes).orElse(0.0) * Math.ceilDiv(nodes, count);
+    return cell.costs().map(Costs::peakDiskBytes).orElse(0.0) * Math.ceilDiv(nodes, count);
   }
 
   /// The disk space that cells without a prepared store are forecast to take; empty without a cost model.

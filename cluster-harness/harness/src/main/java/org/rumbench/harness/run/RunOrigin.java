@@ -16,6 +16,8 @@ import org.rumbench.harness.machine.BuildDigest;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.ExternalEngines;
+import org.rumbench.harness.plan.ExternalModule;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.RunInputs;
@@ -91,9 +93,9 @@ record RunOrigin(RunRecord record, RunInputs inputs) {
     keys.retainAll(now.configuration().keySet());
     Stream.of(then, now).forEach(each -> keys.addAll(Objects.requireNonNullElse(each.explicitKeys(), List.of())));
     Stream.of(then, now).flatMap(each -> each.configuration().keySet().stream())
-        .filter(key -> key.startsWith(Settings.YCSB_PREFIX)).forEach(keys::add);
+        .filter(key -> key.startsWith(KeyNames.YCSB_PREFIX)).forEach(keys::add);
     keys.addAll(List.of(Plugins.FILES, ExternalEngines.FILES));
-    keys.removeIf(ExternalEngines::namesFile);
+    keys.removeIf(ExternalModule::namesFile);
     keys.removeAll(FREE_KEYS);
     if (now.configuration().getOrDefault(CommonRate.BASE, "0").matches("[0.]+")) {
       keys.remove(CommonRate.BASE); // It is not chosen yet.

@@ -12,6 +12,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.TraceSettings;
+import org.rumbench.harness.plan.WorkloadSettings;
 
 /// The line of a plan on what its sweep keeps equal.
 final class SweepText {
@@ -35,8 +36,8 @@ final class SweepText {
         plan.cells().stream().filter(cell -> cell.repeat() == 1).map(PlannedCell::configuration).distinct().toList());
     if (text.points.stream().noneMatch(TraceSettings::isOn)) {
       text.add("data per node", Units::dataSize,
-          each -> ExperimentPlan.workload(each).loadedBytes() / MemoryBudget.nodesPerCopy(each));
-      text.add("records", Units::number, each -> (double) ExperimentPlan.workload(each).insertCount());
+          each -> WorkloadSettings.workload(each).loadedBytes() / MemoryBudget.nodesPerCopy(each));
+      text.add("records", Units::number, each -> (double) WorkloadSettings.workload(each).insertCount());
     }
     text.add("memory", mib -> mib == 0 ? "no budget" : Math.round(mib) + " MiB",
         each -> each.doubleOf(MemoryBudget.KEY));

@@ -15,10 +15,10 @@ import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DataSize;
 import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.StoreSettings;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Compares what the warm-up writes with a design's write buffer.
@@ -45,7 +45,7 @@ final class WriteBuffers {
 
   private static Optional<String> notice(EngineFactory design, PlannedCell cell) {
     Configuration settings = cell.configuration();
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
     EffectiveOptions effective = StoreSettings.effectiveOptions(design, settings);
     EngineOptions options = new EngineOptions(effective.texts());
     double recordBytes = (double) spec.meanRecordBytes();

@@ -16,7 +16,7 @@ import org.rumbench.cluster.trace.RequestPath;
 import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.workload.DriverLoop;
 import org.rumbench.workload.KeyValueTarget;
 import org.rumbench.workload.Operation;
@@ -47,7 +47,7 @@ public final class ClientPort implements KeyValueTarget {
     this.client = client;
     this.loop = loop;
     this.level = Levels.ofRequests(settings);
-    this.homes = Settings.hasHomes(settings) ? settings.intOf("cluster.nodes") : 0;
+    this.homes = StoreKeys.hasHomes(settings) ? settings.intOf("cluster.nodes") : 0;
     this.sessions = settings.booleanOf("cluster.session")
         ? Stream.generate(Session::new).limit(Math.max(1, homes)).toList()
         : List.of();

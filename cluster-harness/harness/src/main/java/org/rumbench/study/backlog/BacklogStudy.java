@@ -12,7 +12,7 @@ import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
@@ -67,7 +67,7 @@ public final class BacklogStudy implements Study {
   @Override
   public Optional<Probe> open(StudyContext context) {
     Configuration settings = context.settings();
-    Map<String, String> options = settings.under(Settings.ENGINE_PREFIX + context.cell().design() + ".");
+    Map<String, String> options = settings.under(KeyNames.ENGINE_PREFIX + context.cell().design() + ".");
     // A ladder judges the backlog of each step, and overloads its last one on purpose.
     boolean isLimited = !LadderStudy.isOn(settings)
         && LIMITS.stream().anyMatch(name -> !options.getOrDefault(name, "0").equals("0"));

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.rumbench.harness.plan.ClientThreadSettings;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.targets.EngineTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Phase;
@@ -44,7 +44,7 @@ final class CommitProbe implements Probe {
   }
 
   private void measure() {
-    WorkloadSpec spec = ExperimentPlan.workload(context.settings());
+    WorkloadSpec spec = WorkloadSettings.workload(context.settings());
     long recordBytes = spec.meanRecordBytes();
     byte[] commit = new byte[Math.clamp(putsPerCommit * recordBytes, 1, MAX_COMMIT_BYTES)];
     new SplittableRandom(1).nextBytes(commit);

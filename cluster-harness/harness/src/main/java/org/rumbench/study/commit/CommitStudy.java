@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -48,7 +48,7 @@ public final class CommitStudy implements Study {
       SECONDS.needs(settings.target().isBare(), "target=engine");
       SECONDS.needs(settings.text("durability").equals("synced"), "durability=synced");
       SECONDS.needs(!settings.text("storage").equals("memory"), "files; set storage=channel");
-      SECONDS.needs(ExperimentPlan.workload(settings).mix().shareOf(OperationType.UPDATE) == 1, "only updates");
+      SECONDS.needs(WorkloadSettings.workload(settings).mix().shareOf(OperationType.UPDATE) == 1, "only updates");
       SECONDS.needs(phases.stream().anyMatch(phase -> phase.name().equals(Phase.MAX)), "a phase max");
     }
   }

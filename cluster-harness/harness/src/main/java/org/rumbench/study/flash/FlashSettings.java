@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PlannedChanges;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.storage.flash.FlashGeometry;
 import org.rumbench.storage.flash.FlashVolume;
 import org.rumbench.storage.flash.PageAllocator;
@@ -101,7 +101,7 @@ final class FlashSettings {
     FlashGeometry geometry = geometry(settings);
     double nodes = settings.doubleOf("cluster.nodes");
     double dataMiB =
-        ExperimentPlan.workload(settings).loadedBytes() / MIB * settings.doubleOf("cluster.replicas") / nodes;
+        WorkloadSettings.workload(settings).loadedBytes() / MIB * settings.doubleOf("cluster.replicas") / nodes;
     if (dataMiB > CAPACITY.in(settings)) {
       throw new UserException(String.format(Locale.ROOT,
           "%s is %s, but each node loads %.1f MiB; raise it to about four times that, or load fewer records",

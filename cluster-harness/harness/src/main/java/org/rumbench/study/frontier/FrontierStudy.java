@@ -8,7 +8,6 @@ import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.MethodChoice;
 import org.rumbench.harness.plan.PhasePlan;
@@ -17,6 +16,7 @@ import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.SpaceLadders;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
@@ -74,7 +74,7 @@ public final class FrontierStudy implements Study {
       ON.needs(!settings.target().isExternal() && !Share.of(settings).isPart(), "one driver and one of Rumbench's own targets");
       ON.needs(!PlannedFaults.needsInjection(settings) && !PlannedChanges.mayChange(settings),
           "a cluster without faults or membership changes");
-      OperationMix mix = PhaseWork.ownMix(settings, phases.getLast()).orElse(ExperimentPlan.workload(settings).mix());
+      OperationMix mix = PhaseWork.ownMix(settings, phases.getLast()).orElse(WorkloadSettings.workload(settings).mix());
       ON.needs(mix.update() + mix.insert() + mix.readModifyWrite() > 0, "a workload with writes");
       if (PHASE.in(settings).equals(AMPLIFICATION)) {
         UserException.require(!new MethodChoice(settings, phases).script().warmUp().isEmpty(),

@@ -19,7 +19,7 @@ import org.rumbench.cluster.Heartbeats;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
@@ -109,7 +109,7 @@ public final class GossipStudy implements Study {
   }
 
   private static Map<String, Double> model(Configuration settings, int members) {
-    Heartbeats mode = Settings.heartbeats(settings);
+    Heartbeats mode = StoreKeys.heartbeats(settings);
     List<DetectorTrial.Result> trials = Entropy.of(settings.longOf("workload.seed"))
         .stream(members + " members").longs(TRIALS)
         .mapToObj(seed -> new DetectorTrial(mode, members, LOSS_PERCENT.in(settings) / 100, seed).run()).toList();

@@ -16,7 +16,6 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.RequestMemory;
@@ -24,6 +23,7 @@ import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TraceSettings;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -110,7 +110,7 @@ public final class LadderStudy implements Study {
     double untilTimeout = CommonRate.isPending(settings, step) || step.takesShare(settings)
         ? MAX_IN_FLIGHT
         : CommonRate.of(settings, step, settings.doubleOf(CommonRate.BASE)) * StoreKeys.TIMEOUT.in(settings) / 1e3;
-    double fitting = MAX_IN_FLIGHT_BYTES / ExperimentPlan.workload(settings).shape().greatestBytes();
+    double fitting = MAX_IN_FLIGHT_BYTES / WorkloadSettings.workload(settings).shape().greatestBytes();
     return (long) Math.clamp(Math.min(untilTimeout, fitting), (double) PhasePlan.run().inFlight(), MAX_IN_FLIGHT);
   }
 

@@ -11,7 +11,7 @@ import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.harness.plan.Key;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.targets.OutsideStore;
 import org.rumbench.result.Amplification;
@@ -133,7 +133,7 @@ public final class ParityStudy implements Study {
     Map<List<Object>, DoubleSummaryStatistics> groups = new HashMap<>();
     for (CellSummary summary : summaries) {
       Map<String, String> point = new HashMap<>(summary.sweep());
-      point.remove(Settings.TARGET);
+      point.remove(KeyNames.TARGET);
       summary.estimate(FLUSHES).filter(flushes -> flushes.median() > 0).ifPresent(flushes -> groups
           .computeIfAbsent(List.of(summary.design(), point), _ -> new DoubleSummaryStatistics())
           .accept(flushes.median()));

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.harness.plan.PlannedFault;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Conflicts;
 import org.rumbench.result.Direction;
@@ -86,7 +86,7 @@ public final class PartitionStudy implements Study {
 
   @Override
   public Optional<Probe> open(StudyContext context) {
-    return context.probes().find(OutageProbe.class).filter(_ -> Settings.hasHomes(context.settings()))
+    return context.probes().find(OutageProbe.class).filter(_ -> StoreKeys.hasHomes(context.settings()))
         .flatMap(outages -> outages.faults().stream().filter(PlannedFault::isSplit).findFirst()
             .map(fault -> new PartitionProbe(context, outages, fault)));
   }

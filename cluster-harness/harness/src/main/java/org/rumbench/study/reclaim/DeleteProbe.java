@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.rumbench.cluster.node.Node;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.StoreKeys;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.runtime.Completion;
 import org.rumbench.study.Probe;
 import org.rumbench.study.StudyContext;
@@ -32,7 +32,7 @@ final class DeleteProbe implements Probe, OperationObserver {
   DeleteProbe(StudyContext context) {
     this.context = context;
     this.timeline = new SpaceTimeline(context);
-    WorkloadSpec workload = ExperimentPlan.workload(context.settings());
+    WorkloadSpec workload = WorkloadSettings.workload(context.settings());
     double share = DeleteStudy.SHARE.in(context.settings());
     // Uniformly drawn deletes also hit deleted records.
     double deletesPerRecord = workload.mix().isDeleteOldest() ? share : -Math.log1p(-share);

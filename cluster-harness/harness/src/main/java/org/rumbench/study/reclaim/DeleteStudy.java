@@ -10,12 +10,12 @@ import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.StudyPlan.Need;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -81,7 +81,7 @@ public final class DeleteStudy implements Study {
     if (SHARE.in(settings) == 0) {
       return;
     }
-    WorkloadSpec workload = ExperimentPlan.workload(settings);
+    WorkloadSpec workload = WorkloadSettings.workload(settings);
     SHARE.needs(SHARE.in(settings) < 1, "a value below 1");
     SHARE.needs(settings.text("version.mode").equals("last-write-wins"), "version.mode=last-write-wins");
     SHARE.needs(phases.stream().map(PhasePlan::name).filter(STAGES::contains).toList().equals(STAGES),

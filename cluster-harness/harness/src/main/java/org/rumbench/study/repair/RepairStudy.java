@@ -11,15 +11,14 @@ import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.cluster.antientropy.RepairMetrics;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.StudyPlan.Need;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
@@ -116,11 +115,11 @@ public final class RepairStudy implements Study {
     MISSED_PERCENTS.needs(!StoreKeys.repairsPeriodically(settings), StoreKeys.REPAIR_INTERVAL + "=0 and " + StoreKeys.PURGE_INTERVAL + "=0");
     MISSED_PERCENTS.needs(settings.text("cluster.readRepair").equals("off"), "cluster.readRepair=off");
     MISSED_PERCENTS.needs(settings.text("cluster.quorum").equals("strict"), "cluster.quorum=strict");
-    MISSED_PERCENTS.needs(!Settings.hasHomes(settings), "clients that fail over: not cluster.coordinator=home");
+    MISSED_PERCENTS.needs(!StoreKeys.hasHomes(settings), "clients that fail over: not cluster.coordinator=home");
     MISSED_PERCENTS.needs(settings.longOf("cluster.hintMiB") > 0, "cluster.hintMiB above 0");
     MISSED_PERCENTS.needs(Math.max(settings.intOf("cluster.readQuorum"), settings.intOf("cluster.writeQuorum"))
         < settings.intOf("cluster.replicas"), "quorums below cluster.replicas");
-    WorkloadSpec workload = ExperimentPlan.workload(settings);
+    WorkloadSpec workload = WorkloadSettings.workload(settings);
     MISSED_PERCENTS.needs(workload.mix().shareOf(OperationType.UPDATE) == 1
         && workload.requests().distribution() == RequestDistribution.SEQUENTIAL,
         "a workload of updates only with workload.distribution=sequential, so that no key is missed twice");

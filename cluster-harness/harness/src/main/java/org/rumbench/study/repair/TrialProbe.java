@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
@@ -124,7 +124,7 @@ final class TrialProbe implements Probe {
       faults.kill(victim);
       before = target.sample(); // Without the victim, whose counters restart at 0.
     });
-    long records = ExperimentPlan.workload(context.settings()).records();
+    long records = WorkloadSettings.workload(context.settings()).records();
     then(() -> foreground.write(Math.round(trial.percent().doubleValue() / 100 * records)));
     script.add(foreground::hasWritten);
     settle(0, victim);

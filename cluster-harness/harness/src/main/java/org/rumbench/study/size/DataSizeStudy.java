@@ -18,12 +18,12 @@ import org.rumbench.harness.advise.SizeForecast;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DataSize;
 import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.MethodChoice;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -92,7 +92,7 @@ public final class DataSizeStudy implements Study {
     if (!ON.in(context.settings())) {
       return Optional.empty();
     }
-    double dataBytes = (double) ExperimentPlan.workload(context.settings()).loadedBytes();
+    double dataBytes = (double) WorkloadSettings.workload(context.settings()).loadedBytes();
     Map<String, Double> observations = new HashMap<>(Map.of(DATA.key(), dataBytes / 1e6));
     EngineFactory design = Engines.named(context.cell().design(), context.settings());
     DoubleStream larger = IntStream.rangeClosed(0, LAST_STEP).mapToDouble(step -> Math.pow(10, step / 2.0));
@@ -105,7 +105,7 @@ public final class DataSizeStudy implements Study {
     if (largerBytes > 0) {
       Map<String, String> sizes = new HashMap<>();
       design.optionsForBudget(PRODUCTION_BUDGET_BYTES)
-          .forEach((option, text) -> sizes.put(Settings.ENGINE_PREFIX + design.name() + "." + option, text));
+          .forEach((option, text) -> sizes.put(KeyNames.ENGINE_PREFIX + design.name() + "." + option, text));
       long records = settings.longOf("workload.records") * KEYS_FACTOR.in(settings);
       fromKeys(design, DataSize.withRecords(settings.with(sizes), records), context)
           .ifPresent(value -> observations.put(LARGER + Math.round(largerBytes), value));

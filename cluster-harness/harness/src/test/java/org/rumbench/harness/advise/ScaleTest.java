@@ -21,8 +21,8 @@ import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.MemoryBudget;
+import org.rumbench.harness.plan.WorkloadSettings;
 
 /// A scale model keeps the workload and the shape of the store, and the cost models agree with the simulations.
 class ScaleTest {
@@ -37,7 +37,7 @@ class ScaleTest {
 
     Configuration settings = Experiments.plan(file, Map.of()).base();
 
-    assertThat(ExperimentPlan.workload(settings).mix()).isEqualTo(model.workload().spec().mix());
+    assertThat(WorkloadSettings.workload(settings).mix()).isEqualTo(model.workload().spec().mix());
     assertThat(settings.longOf("workload.records")).isEqualTo(Math.round(1e9 / (23 + 42 + 505)));
     assertThat(settings.longOf(MemoryBudget.KEY)).isEqualTo(64);
     assertThat(settings.longOf("engine.leveled.memtableBytes")).isEqualTo(2 << 20);

@@ -23,6 +23,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.SimulatedTarget;
 import org.rumbench.harness.targets.StoreSetup;
@@ -85,7 +86,7 @@ class LiveDataTest {
     StoreSetup setup = StoreSetup.of("leveled", cell.configuration(), false);
     SimulatedTarget target = SimulatedTarget.open(
         cell.configuration(), cell.phases(), setup.factory(), setup.options(), setup.durability(), false);
-    Driver driver = driver(target, ExperimentPlan.workload(cell.configuration()), seed);
+    Driver driver = driver(target, WorkloadSettings.workload(cell.configuration()), seed);
 
     run(target, driver, new DrivenPhase.Load("load", 8));
     run(target, driver, DrivenPhase.Max.forOperations("max", random.nextInt(16, 129), 1_000));
@@ -138,7 +139,7 @@ class LiveDataTest {
   private long scannedBytes(SimulatedTarget target, long seed) throws IOException {
     PlannedCell scan = plan(Map.of(YCSB + "scanproportion", "1", YCSB + "scanstart", "head",
         YCSB + "minscanlength", "2000", YCSB + "maxscanlength", "2000"));
-    Driver scanner = driver(target, ExperimentPlan.workload(scan.configuration()), seed);
+    Driver scanner = driver(target, WorkloadSettings.workload(scan.configuration()), seed);
     return run(target, scanner, DrivenPhase.Max.forOperations("scan", 1, 1)).totals().returnedBytes();
   }
 

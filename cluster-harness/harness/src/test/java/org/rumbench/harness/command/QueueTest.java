@@ -24,6 +24,7 @@ import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
@@ -85,7 +86,7 @@ class QueueTest {
         "workload.ycsb.deletebatch", "2000");
 
     assertThat(PlannedRun.of("queue", CHECKOUT.resolve("workloads/experiments"), given).plan().cells())
-        .allMatch(cell -> ExperimentPlan.workload(cell.configuration()).queue().deleteBatch() == 2000);
+        .allMatch(cell -> WorkloadSettings.workload(cell.configuration()).queue().deleteBatch() == 2000);
   }
 
   @ParameterizedTest
@@ -96,7 +97,7 @@ class QueueTest {
 
     for (int i = 0; i < plan.cells().size(); i++) {
       PlannedCell cell = plan.cells().get(i);
-      WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+      WorkloadSpec spec = WorkloadSettings.workload(cell.configuration());
       long operations = CellScript.operations(cell.script().steps(CellScript.Kind.COUNTED));
       double deletes = operations * spec.mix().shareOf(OperationType.DELETE) * batch;
       assertThat(deletes / (i < 2 ? 100_000 : 200_000)).isCloseTo(1, within(0.02));
@@ -125,7 +126,7 @@ class QueueTest {
         Map.of("engines", "leveled", "workload.spec", workload.toString(), "workload.referenceBatch", "100",
             "workload.ycsb.deleteproportion", "0.0095")).plan();
 
-    assertThat(ExperimentPlan.workload(plan.base()).mix().delete()).isEqualTo(0.095);
+    assertThat(WorkloadSettings.workload(plan.base()).mix().delete()).isEqualTo(0.095);
     assertThat(PlanText.lines(plan)).noneMatch(line -> line.contains("asked for"));
   }
 
@@ -145,6 +146,6 @@ class QueueTest {
         Map.of("engines", "leveled", "workload.overwrites", "2")).plan();
 
     assertThat(plan.cells()).allSatisfy(cell ->
-        assertThat(cell.script().growth(ExperimentPlan.workload(cell.configuration()))).isCloseTo(0, within(0.01)));
+        assertThat(cell.script().growth(WorkloadSettings.workload(cell.configuration()))).isCloseTo(0, within(0.01)));
   }
 }

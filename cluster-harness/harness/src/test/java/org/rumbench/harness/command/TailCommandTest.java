@@ -18,6 +18,7 @@ import org.rumbench.analysis.answer.TailStep;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedRun;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.RunStore;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.OperationType;
@@ -75,8 +76,8 @@ class TailCommandTest {
     ExperimentPlan planned = plan(TailCommand.EXPERIMENT, command.substring(START.length()));
     Configuration check = planned.base();
     Configuration wanted = plan("quickstart", conditions + " --engines " + design).base();
-    WorkloadSpec workload = ExperimentPlan.workload(check);
-    WorkloadSpec wantedWorkload = ExperimentPlan.workload(wanted);
+    WorkloadSpec workload = WorkloadSettings.workload(check);
+    WorkloadSpec wantedWorkload = WorkloadSettings.workload(wanted);
 
     assertThat(planned.designs()).as(source).containsExactly(design);
     assertThat(workload.shape()).as(source).usingRecursiveComparison().isEqualTo(wantedWorkload.shape());

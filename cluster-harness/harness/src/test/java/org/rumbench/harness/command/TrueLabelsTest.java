@@ -25,6 +25,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExperimentPoint;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.WorkloadOptions;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.Goal;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
@@ -81,7 +82,7 @@ class TrueLabelsTest {
   }
 
   private static WorkloadSpec workload(PlannedCell cell) {
-    return ExperimentPlan.workload(cell.configuration());
+    return WorkloadSettings.workload(cell.configuration());
   }
 
   private static String label(ExperimentPlan plan, PlannedCell cell) {

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.metric.PhaseBytes;
 import org.rumbench.harness.plan.TestTraces;
-import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.result.RunStore;
 
 /// `run` with the options and the guesses of a YCSB user.
@@ -209,7 +208,7 @@ class WorkloadCommandTest {
 
   @Test
   void onlyYcsbsOwnKeysKeepItsName() {
-    assertThat(WorkloadWords.labels(TrueLabelsTest.plan("ycsb-suite", Map.of("workload.distribution", "latest"))))
+    assertThat(TrueLabelsTest.plan("ycsb-suite", Map.of("workload.distribution", "latest")).labels())
         .containsEntry("d", "YCSB D")
         .containsEntry("b", "B with mostly the latest keys")
         .containsEntry("a-synced", "A with mostly the latest keys, synced");

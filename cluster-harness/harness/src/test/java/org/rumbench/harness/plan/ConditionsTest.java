@@ -60,7 +60,7 @@ class ConditionsTest {
   void aWorkloadFileKeepsYcsbsDefaultsAndItsCountIsNamed() {
     ExperimentPlan plan = plan("tail-latency", "workload.spec=" + file);
 
-    assertThat(ExperimentPlan.workload(plan.base()).shape().meanValueBytes()).isEqualTo(1_000);
+    assertThat(WorkloadSettings.workload(plan.base()).shape().meanValueBytes()).isEqualTo(1_000);
     assertThat(plan.notices()).containsExactly("records: asked for 30,000, but the run has 122,190; for that, add "
         + "--set workload.records=30000");
     assertThat(plan("tail-latency", "workload.records=30000 workload.spec=" + file).notices()).isEmpty();
@@ -68,7 +68,7 @@ class ConditionsTest {
 
   @Test
   void aWorkloadFileKeepsItsMix() {
-    WorkloadSpec spec = ExperimentPlan.workload(plan("table-pick", "workload.spec=" + file).base());
+    WorkloadSpec spec = WorkloadSettings.workload(plan("table-pick", "workload.spec=" + file).base());
 
     assertThat(WorkloadWords.mix(spec.mix())).isEqualTo("70 % read, 30 % update");
   }
@@ -78,7 +78,7 @@ class ConditionsTest {
     ExperimentPlan plan = plan("value-size-sweep", "workload.spec=" + file);
 
     assertThat(plan.cells()).allSatisfy(cell -> assertThat(cell.sweep())
-        .containsValue(Long.toString(ExperimentPlan.workload(cell.configuration()).shape().meanValueBytes())));
+        .containsValue(Long.toString(WorkloadSettings.workload(cell.configuration()).shape().meanValueBytes())));
     assertThat(plan.notices()).anyMatch(notice -> notice.startsWith("value size: asked for 1,000 B"));
   }
 
@@ -104,7 +104,7 @@ class ConditionsTest {
     String remedy = notice.substring(notice.indexOf("--set")).replace("--set", "");
 
     assertThat(notice).startsWith("records: asked for 5,000 of 100,000");
-    assertThat(ExperimentPlan.workload(plan("tail-latency", "workload.spec=" + file + remedy).base()).insertCount())
+    assertThat(WorkloadSettings.workload(plan("tail-latency", "workload.spec=" + file + remedy).base()).insertCount())
         .isEqualTo(5_000);
   }
 
@@ -205,7 +205,7 @@ class ConditionsTest {
     String notices = String.join("\n", plan.notices());
     for (PlannedCell cell : plan.withoutAgeing().cells().stream().filter(each -> each.repeat() == 1).toList()) {
       Configuration settings = cell.configuration();
-      WorkloadSpec spec = ExperimentPlan.workload(settings);
+      WorkloadSpec spec = WorkloadSettings.workload(settings);
       if (spec.replay() == null) {
         checkWorkload(settings, spec, given, notices);
       } else {

@@ -73,7 +73,7 @@ class IssuedWorkloadTest {
           minScan == maxScan ? "constant" : "uniform", maxScan);
       ExperimentPlan plan = plan(properties, "workload.dataBytes=" + DATA_BYTES, "workload.keyBytes=" + keyBytes,
           "run.mix=scan=" + scanPercent + " read=" + (100 - scanPercent));
-      WorkloadSpec spec = ExperimentPlan.workload(plan.base());
+      WorkloadSpec spec = WorkloadSettings.workload(plan.base());
       RecordingTarget target = new RecordingTarget(spec, seed + trial);
       String context = "seed " + seed + ", trial " + trial;
 
@@ -97,7 +97,7 @@ class IssuedWorkloadTest {
   }
 
   private static List<Issued> runPhases(PlannedCell cell, RecordingTarget target, String context) {
-    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    WorkloadSpec spec = WorkloadSettings.workload(cell.configuration());
     List<Issued> all = new ArrayList<>();
     for (MeasuredPhase phase : cell.measured()) {
       OperationMix mix = phase.ownMix().orElse(spec.mix());
@@ -119,7 +119,7 @@ class IssuedWorkloadTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "deleteorder=oldest"})
   void deletesWithoutInsertsHoldTheLiveData(String order) throws IOException {
-    WorkloadSpec spec = ExperimentPlan.workload(plan("""
+    WorkloadSpec spec = WorkloadSettings.workload(plan("""
         recordcount=8000
         fieldcount=1
         fieldlength=1000
@@ -137,7 +137,7 @@ class IssuedWorkloadTest {
 
   @Test
   void aQueueThatHasRunEmptyStillDeletesWhatIsInserted() throws IOException {
-    WorkloadSpec spec = ExperimentPlan.workload(plan(
+    WorkloadSpec spec = WorkloadSettings.workload(plan(
         "recordcount=200\nreadproportion=0\nupdateproportion=0\ninsertproportion=2\ndeleteproportion=3").base());
     RecordingTarget target = new RecordingTarget(spec, 1);
     target.load();
@@ -150,7 +150,7 @@ class IssuedWorkloadTest {
   @CsvSource({"zipfianconstant=0.73, floor=false, 0.73", "zipfian_const=0.8, workload.distribution=zipfian, 0.8",
     "zipfian_const=0.8, workload.zipf=1, 1"})
   void theExponentReachesTheKeys(String property, String setting, double exponent) throws IOException {
-    WorkloadSpec spec = ExperimentPlan.workload(
+    WorkloadSpec spec = WorkloadSettings.workload(
         plan("recordcount=100\nfieldcount=1\nrequestdistribution=zipfian\n" + property, setting).base());
     Map<String, Long> counts = new RecordingTarget(spec, 1).run(spec.mix(), 40_000).stream()
         .collect(Collectors.groupingBy(Issued::key, Collectors.counting()));
@@ -164,7 +164,7 @@ class IssuedWorkloadTest {
   void insertsLeaveTheSkewAsGiven(double exponent, int operationCount, int insertStart) throws IOException {
     ExperimentPlan plan = plan(SKEW.replace("1000000", operationCount + "\ninsertstart=" + insertStart),
         "workload.zipf=" + exponent);
-    WorkloadSpec spec = ExperimentPlan.workload(plan.base());
+    WorkloadSpec spec = WorkloadSettings.workload(plan.base());
     RecordingTarget target = new RecordingTarget(spec, 1);
     Set<String> loaded = target.load().stream().map(Issued::key).collect(Collectors.toSet());
     List<Issued> issued = target.run(spec.mix(), 40_000);
@@ -206,7 +206,7 @@ class IssuedWorkloadTest {
       int fields, int length, String lengths, double given, @Nullable String ratio) throws IOException {
     ExperimentPlan plan = plan("recordcount=3000\nfieldcount=%d\nfieldlength=%d\nfieldlengthdistribution=%s"
         .formatted(fields, length, lengths), "workload.valueCompressibility=" + given);
-    WorkloadSpec spec = ExperimentPlan.workload(plan.base());
+    WorkloadSpec spec = WorkloadSettings.workload(plan.base());
     RecordingTarget target = new RecordingTarget(spec, 1);
     target.load();
 

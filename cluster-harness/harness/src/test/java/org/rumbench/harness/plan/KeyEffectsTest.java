@@ -38,7 +38,7 @@ class KeyEffectsTest {
 
   private List<WorkloadSpec> workloads(String fields, String... arguments) throws IOException {
     return plans.of(leveled(fields), arguments).cells().stream()
-        .map(cell -> ExperimentPlan.workload(cell.configuration())).toList();
+        .map(cell -> WorkloadSettings.workload(cell.configuration())).toList();
   }
 
   @Test

@@ -69,7 +69,7 @@ class MethodChoiceTest {
 
     assertThat(script).isEqualTo(first(plan(AdHocExperiment.NAME, spec)));
     assertThat(script.overwrites(Kind.AGEING)).isEqualTo(ageing);
-    assertThat(script.growth(ExperimentPlan.workload(plan("quickstart", spec).base()))).isLessThan(0.6);
+    assertThat(script.growth(WorkloadSettings.workload(plan("quickstart", spec).base()))).isLessThan(0.6);
   }
 
   @ParameterizedTest

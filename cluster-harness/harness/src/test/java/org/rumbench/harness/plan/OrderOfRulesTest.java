@@ -46,7 +46,7 @@ class OrderOfRulesTest {
     Path file = Files.writeString(directory.resolve("part"), "recordcount=100000\ninsertcount=5000\n");
     ExperimentPlan plan = plans.of(Plans.leveled("name: x"), "workload.spec=" + file, "workload.dataBytes=1GB");
 
-    assertThat(ExperimentPlan.workload(plan.base()).loadedBytes()).isCloseTo(1_000_000_000, within(1_000_000L));
+    assertThat(WorkloadSettings.workload(plan.base()).loadedBytes()).isCloseTo(1_000_000_000, within(1_000_000L));
   }
 
   @Test
@@ -54,7 +54,7 @@ class OrderOfRulesTest {
     ExperimentPlan plan = plans.of(Plans.leveled("settings: {target: engine, workload.fillTree: true}"),
         "memory.autoRatio=10", "engine.leveled.memtableBytes=64m");
 
-    assertThat(ExperimentPlan.workload(plan.base()).loadedBytes() / (double) MemoryBudget.bytes(plan.base()))
+    assertThat(WorkloadSettings.workload(plan.base()).loadedBytes() / (double) MemoryBudget.bytes(plan.base()))
         .isCloseTo(10, within(0.2));
   }
 }

@@ -46,7 +46,7 @@ class OrdinaryFormsTest {
   void aDataSizeReplacesTheRecordsOfALowerLayerOnly() throws IOException {
     String file = leveled("settings: {workload.records: 7, cluster.nodes: 6}");
 
-    assertThat(ExperimentPlan.workload(plans.of(file, "workload.dataBytes=50MB").base()).loadedBytes())
+    assertThat(WorkloadSettings.workload(plans.of(file, "workload.dataBytes=50MB").base()).loadedBytes())
         .isCloseTo(100_000_000L, withinPercentage(1));
     assertThat(plans.of(file, "workload.dataBytes=50MB", "workload.records=9").base().longOf("workload.records"))
         .isEqualTo(9);

@@ -101,7 +101,7 @@ class TraceSettingsTest {
     plans.assertRefused(replay + "sweep: {workload.spec: [a, b]}", "no effect on a trace", TRACE);
     plans.assertRefused(Plans.leveled("name: x"), "none for phase run", TRACE, "max.operations=401");
     Configuration changed = plans.of(replay, TRACE).base().with(Map.of(TraceSettings.DIGEST, "00"));
-    assertThatThrownBy(() -> ExperimentPlan.workload(changed)).hasMessageContaining("has changed");
+    assertThatThrownBy(() -> WorkloadSettings.workload(changed)).hasMessageContaining("has changed");
   }
 
   @Tag("deep")

@@ -61,7 +61,7 @@ class VariantsTest {
         .containsOnly(plan(TWO_DESIGNS, "workload.fillTree=true", "engines=leveled").base().text("workload.records"));
     assertThat(Plans.values(automatic, MemoryBudget.KEY)).hasSize(6).containsOnly("20");
     String second = Long.toString(RepeatSeed.of(1, 2));
-    assertThat(Plans.values(automatic, Variants.SEED)).containsExactly("1", "1", "1", second, second, second);
+    assertThat(Plans.values(automatic, "workload.seed")).containsExactly("1", "1", "1", second, second, second);
   }
 
   @Test

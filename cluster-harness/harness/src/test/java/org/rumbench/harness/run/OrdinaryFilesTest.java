@@ -20,6 +20,7 @@ import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.result.RunStore;
 
 /// Goal: what people bring is what would be measured, or is refused in a line that names the cause. Method: small files as
@@ -135,7 +136,7 @@ class OrdinaryFilesTest {
     List<String> before = PlanText.lines(plan);
     Files.delete(file);
     assertThat(PlanText.lines(plan)).isEqualTo(before);
-    assertThat(ExperimentPlan.workload(plan.cells().getFirst().configuration()).mix().read()).isEqualTo(0.7);
+    assertThat(WorkloadSettings.workload(plan.cells().getFirst().configuration()).mix().read()).isEqualTo(0.7);
   }
 
   @Test

@@ -22,6 +22,7 @@ import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.WorkloadSettings;
 
 class PreparedPlanTest {
   private static final Path EXPERIMENTS = Path.of("../../workloads/experiments");
@@ -90,7 +91,7 @@ class PreparedPlanTest {
     assertThat(cells.get(3).ageingId()).contains(cells.get(2).id());
     assertThat(cells.get(2).configuration().text("workload.seed"))
         .isEqualTo(cells.get(3).configuration().text("workload.seed"));
-    assertThat(ExperimentPlan.workload(cells.get(2).configuration()).requests().zipfExponent()).isEqualTo(1.1);
+    assertThat(WorkloadSettings.workload(cells.get(2).configuration()).requests().zipfExponent()).isEqualTo(1.1);
   }
 
   @ParameterizedTest

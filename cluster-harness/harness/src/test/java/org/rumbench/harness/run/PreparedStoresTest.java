@@ -35,7 +35,7 @@ import org.rumbench.engine.WriteBatch;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.result.Cell;
 import org.rumbench.result.PreparedStart;
@@ -165,7 +165,7 @@ class PreparedStoresTest {
   /// Deletes the first record, or writes its loaded value again.
   private static void damageOneRecord(CellRequest ageing, boolean isRemoved) {
     StoreSetup setup = StoreSetup.of(ageing.design(), ageing.settings(), true);
-    WorkloadSpec spec = ExperimentPlan.workload(ageing.settings());
+    WorkloadSpec spec = WorkloadSettings.workload(ageing.settings());
     Entropy entropy = Entropy.of(ageing.settings().longOf("workload.seed"));
     PreciseLoop loop = new PreciseLoop();
     try (SystemRuntime runtime = SystemRuntime.start(1)) {

@@ -30,6 +30,7 @@ import org.rumbench.engine.frame.EngineOpening;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
@@ -131,7 +132,7 @@ final class EngineTargetTest {
   /// With `clients`, those issue the operations instead of the driver.
   private PhaseResult read(int threads, int clients, int operations, Consumer<ReadResult> afterGet) {
     EngineFactory factory = new InterceptingFactory(afterGet);
-    WorkloadSpec spec = ExperimentPlan.workload(ExperimentPlan.of(ExperimentFile.find("quickstart", EXPERIMENTS),
+    WorkloadSpec spec = WorkloadSettings.workload(ExperimentPlan.of(ExperimentFile.find("quickstart", EXPERIMENTS),
         Map.of("workload.spec", "c", "workload.records", "100"), Engines.all()).base());
     PreciseLoop loop = new PreciseLoop();
     Entropy entropy = Entropy.of(1);

@@ -30,6 +30,7 @@ import org.rumbench.harness.plan.DirectReads;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.Cell;
@@ -187,7 +188,7 @@ class RocksdbInputsTest {
     ExperimentPlan plan = ExperimentPlan.of(ExperimentFile.find("your-rocksdb", Path.of("../../workloads/experiments")),
         Map.of("file", INPUTS.resolve("4-production-sizes.ini").toString(), "workload.spec", "b"), Engines.all());
 
-    assertThat(ExperimentPlan.workload(plan.base()).loadedBytes()).isCloseTo(512L << 20, withinPercentage(1));
+    assertThat(WorkloadSettings.workload(plan.base()).loadedBytes()).isCloseTo(512L << 20, withinPercentage(1));
     assertThat(PlanText.lines(plan)).noneMatch(notice -> notice.contains("fills too seldom"));
   }
 

@@ -19,6 +19,7 @@ import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedRun;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunStore;
 
@@ -34,7 +35,7 @@ class RocksdbSweepTest {
         Map.of("engines", "rocksdb-leveled", "sweep.engine.*.blockCacheBytes", "256m,512m,1g")).plan();
 
     assertThat(plan.cells()).hasSize(3)
-        .extracting(cell -> ExperimentPlan.workload(cell.configuration()).loadedBytes())
+        .extracting(cell -> WorkloadSettings.workload(cell.configuration()).loadedBytes())
         .allSatisfy(bytes -> assertThat(bytes).isBetween(4L << 30, (4L << 30) + 2_000));
   }
 

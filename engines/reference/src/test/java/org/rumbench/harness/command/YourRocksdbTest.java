@@ -24,6 +24,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.plan.WorkloadOptions;
+import org.rumbench.harness.plan.WorkloadSettings;
 import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.VariantCells;
 
@@ -53,7 +54,7 @@ class YourRocksdbTest {
   }
 
   private static long loadedBytes(ExperimentPlan plan) {
-    return ExperimentPlan.workload(plan.base()).loadedBytes();
+    return WorkloadSettings.workload(plan.base()).loadedBytes();
   }
 
   @Test
@@ -109,7 +110,7 @@ class YourRocksdbTest {
 
     assertThat(plan.designs()).containsExactly("rocksdb-universal");
     assertThat(text(plan)).contains("twice the write buffer", "BlobDB").doesNotContain("but the ratios are to");
-    assertThat(plan.cells()).map(cell -> ExperimentPlan.workload(cell.configuration()).loadedBytes())
+    assertThat(plan.cells()).map(cell -> WorkloadSettings.workload(cell.configuration()).loadedBytes())
         .hasSizeGreaterThan(3).containsOnly(loadedBytes(plan));
   }
 
@@ -177,7 +178,7 @@ class YourRocksdbTest {
   void aSweepOfTheWriteBufferHasOneDataSize() {
     ExperimentPlan plan = plan("buffer.yaml", SMALL_CACHE);
 
-    assertThat(plan.cells()).map(cell -> ExperimentPlan.workload(cell.configuration()).loadedBytes()).hasSize(2)
+    assertThat(plan.cells()).map(cell -> WorkloadSettings.workload(cell.configuration()).loadedBytes()).hasSize(2)
         .containsOnly(loadedBytes(plan));
     assertThat(loadedBytes(plan)).isCloseTo(32L << 20, withinPercentage(1));
     assertThat(plan.cells())
