@@ -3,7 +3,7 @@ package org.rumbench.cassandra;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.rumbench.harness.plan.PinnedPlans;
+import org.rumbench.harness.plan.planner.PinnedPlans;
 
 /// The plan is refused without the libraries of the server.
 @Tag("server")

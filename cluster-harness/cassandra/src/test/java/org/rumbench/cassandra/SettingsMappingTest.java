@@ -17,10 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.catalogue.Settings;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
 
 /// Goal: a setting means on Cassandra what it means on our cluster, or it is refused before anything runs.
 final class SettingsMappingTest {

@@ -32,7 +32,7 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineListener;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
-import org.rumbench.harness.plan.StoreSettings;
+import org.rumbench.harness.plan.store.StoreSettings;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Entropy;

@@ -18,7 +18,7 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;

@@ -3,7 +3,7 @@ package org.rumbench.study;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.workload.Driver;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.cluster.net.system.Waiting;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.runtime.Seeds;
 
 /// A queue of 100 records, whose keys never repeat, on engines with small memtables and segments.

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.rumbench.harness.machine.LargeMachine;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.EqualTerms;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.PinnedPlans;
+import org.rumbench.harness.plan.check.EqualTerms;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.planner.PinnedPlans;
 
 @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 @ExtendWith(LargeMachine.class)

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.PinnedPlans;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.planner.PinnedPlans;
 
 /// A built-in experiment that headlines write or space amplification counts it in a steady state. The test is here
 /// because this module has all engines.

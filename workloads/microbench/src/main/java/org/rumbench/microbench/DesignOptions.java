@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.KeyNames;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.catalogue.Settings;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.store.Stores;
 
 /// The engine options of `--set`, which reach the forks as system properties. As a parameter of JMH they would be part

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.ThreadParams;
 import org.rumbench.engine.WriteStatus;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.runtime.RandomStream;
 
 /// Gets, puts and scans of whole engines with their [DesignOptions], on real files, with uniform keys of 16 B. All

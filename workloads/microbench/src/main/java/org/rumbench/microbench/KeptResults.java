@@ -29,7 +29,7 @@ import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.Redaction;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.harness.run.FlameGraphs;
 import org.rumbench.harness.run.MicroText;
 import org.rumbench.report.MicroPage;

@@ -24,7 +24,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.Profiler;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.machine.Redaction;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 
 /// The program behind `./rumbench micro`: JMH's own command line, with the JVM flags that the code under measurement
 /// needs. The results are kept as a run directory with a page.

@@ -19,7 +19,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 
 /// The benchmarks, designs and parameters that JMH's options select, and whether they fit each other.
 ///

@@ -25,7 +25,7 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.rumbench.analysis.micro.MicroComparison;
 import org.rumbench.harness.command.RumbenchCommand;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.micro.MicroRun;
 

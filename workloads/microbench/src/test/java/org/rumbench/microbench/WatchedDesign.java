@@ -18,7 +18,7 @@ import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 
 /// The plugin `watched`: `leveled`, which notes what a benchmark in this JVM does with it.
 public final class WatchedDesign implements EngineFactory {

@@ -12,10 +12,10 @@ import org.rumbench.cluster.client.system.RemoteCluster;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.system.MutualTls;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
-import org.rumbench.harness.plan.NodeSettings;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.catalogue.NodeSettings;
+import org.rumbench.harness.plan.catalogue.Settings;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.store.ClusterStore;
 import org.rumbench.store.Store;
 

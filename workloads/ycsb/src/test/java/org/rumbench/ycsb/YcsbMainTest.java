@@ -28,7 +28,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.system.WorkloadFiles;
 import site.ycsb.workloads.CoreWorkload;

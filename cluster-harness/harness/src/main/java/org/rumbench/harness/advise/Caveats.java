@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.advise.DesignSizing.Cluster;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 
 /// The sentences on what an advised node count rests on. Each appears only where it applies.
 final class Caveats {

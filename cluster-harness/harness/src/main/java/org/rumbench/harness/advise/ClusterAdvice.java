@@ -12,7 +12,7 @@ import org.rumbench.analysis.text.Units;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.advise.DesignSizing.Cluster;
-import org.rumbench.harness.plan.SpaceLadders;
+import org.rumbench.harness.plan.engines.SpaceLadders;
 
 /// Which design carries a [Service] on how many nodes, from the cost models alone.
 public final class ClusterAdvice {

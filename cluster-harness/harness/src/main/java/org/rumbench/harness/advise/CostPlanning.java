@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Key;
-import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PlanExtension;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Makes the cost models known to the planner, for the time, the disk space and the open files of large cells.

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.KeyNames;
+import org.rumbench.harness.plan.store.DeviceSettings;
 import org.rumbench.storage.sim.DeviceModel;
 
 /// The device and the replication of a question. They are resolved as for a simulated cluster, and the scale model,

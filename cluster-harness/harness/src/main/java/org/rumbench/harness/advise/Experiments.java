@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.MemoryBudget;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.store.MemoryBudget;
 import org.rumbench.storage.system.TemporaryDirectory;
 import org.rumbench.workload.system.WorkloadFiles;
 

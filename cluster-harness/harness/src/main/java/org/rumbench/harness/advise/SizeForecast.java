@@ -10,8 +10,8 @@ import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
-import org.rumbench.harness.plan.MemoryBudget;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.workload.WorkloadSpec;
 
 /// The cost models for a cell's workload, options and ratio of memory to data, at any size.

@@ -9,8 +9,8 @@ import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ToDoubleFunction;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.SpaceLadders;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.engines.SpaceLadders;
 import org.rumbench.storage.sim.DeviceModel;
 
 /// The answer in words. Forecasts that differ by less than their expected error do not rank designs.

@@ -10,11 +10,11 @@ import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Popularity;
 import org.rumbench.engine.cost.Traffic;
-import org.rumbench.harness.plan.CellScript;
-import org.rumbench.harness.plan.CellScript.Kind;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.MethodChoice;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.method.CellScript;
+import org.rumbench.harness.plan.method.CellScript.Kind;
+import org.rumbench.harness.plan.method.MethodChoice;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.JvmMemory;
-import org.rumbench.harness.plan.MemoryBudget;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.StoreKeys;
-import org.rumbench.harness.plan.Turns;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.sizing.JvmMemory;
+import org.rumbench.harness.plan.sizing.Turns;
+import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.plan.store.StoreKeys;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 
 /// Consecutive [UntimedCells] of a plan, which run side by side. Either all are simulated or none is.
 ///

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.harness.targets.EventLog;
 import org.rumbench.harness.targets.EventSpill;
 import org.rumbench.result.Event;

@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
-import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.method.CellScript;
+import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.result.Cell;
 import tools.jackson.databind.json.JsonMapper;
 

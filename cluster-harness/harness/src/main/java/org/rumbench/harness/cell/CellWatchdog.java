@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.rumbench.harness.machine.UncaughtException;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.storage.fault.KilledDiskException;
 
 /// Aborts a cell in which a thread has an uncaught exception, or which hangs: it completes no operation and no

@@ -2,7 +2,7 @@ package org.rumbench.harness.cell;
 
 import java.util.List;
 import java.util.function.Consumer;
-import org.rumbench.harness.plan.CellScript;
+import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;

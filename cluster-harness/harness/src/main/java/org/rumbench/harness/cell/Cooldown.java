@@ -3,8 +3,8 @@ package org.rumbench.harness.cell;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.rumbench.harness.plan.JvmMemory;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.sizing.JvmMemory;
 
 /// The time after the exit of large processes, in which nothing is measured. Any thread.
 ///

@@ -3,7 +3,7 @@ package org.rumbench.harness.cell;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.rumbench.harness.plan.CellScript;
+import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;

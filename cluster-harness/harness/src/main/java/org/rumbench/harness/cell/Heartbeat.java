@@ -2,7 +2,7 @@ package org.rumbench.harness.cell;
 
 import java.util.concurrent.atomic.AtomicLong;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.catalogue.Settings;
 
 /// Detects a frozen JVM from its parent. A JVM that runs a cell prints [LiveFigures] every second; if it is stopped or
 /// stuck at a safepoint, so is its [CellWatchdog]. Any thread.

@@ -29,7 +29,7 @@ import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Transitions;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.NodeSettings;
+import org.rumbench.harness.plan.catalogue.NodeSettings;
 import org.rumbench.harness.run.TextTable;
 
 /// The control requests of `client`, on the basis of what every member reports.

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.result.Directories;
 import org.rumbench.storage.fault.DiskImage;
 import org.rumbench.storage.system.TemporaryDirectory;

@@ -15,7 +15,7 @@ import org.rumbench.dump.Dumps;
 import org.rumbench.dump.FileFormat;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.storage.ByteSource;
 import org.rumbench.storage.system.DirectFraming;
 import picocli.CommandLine;

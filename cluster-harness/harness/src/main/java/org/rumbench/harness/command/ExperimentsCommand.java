@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -16,7 +16,7 @@ import org.rumbench.analysis.text.ShellWords;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Redaction;
-import org.rumbench.harness.plan.WorkloadOptions;
+import org.rumbench.harness.plan.catalogue.WorkloadOptions;
 import org.rumbench.harness.run.ExperimentRun;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package org.rumbench.harness.command;
 
 import org.jspecify.annotations.Nullable;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 

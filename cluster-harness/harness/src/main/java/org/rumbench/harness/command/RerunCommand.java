@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.PackedPlugins;
+import org.rumbench.harness.plan.engines.PackedPlugins;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunStore;
 import picocli.CommandLine.Command;

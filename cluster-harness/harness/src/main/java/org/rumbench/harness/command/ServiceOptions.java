@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.advise.Deployment;
 import org.rumbench.harness.advise.Service;
-import org.rumbench.harness.plan.WorkloadOptions;
+import org.rumbench.harness.plan.catalogue.WorkloadOptions;
 import picocli.CommandLine.Option;
 
 /// The options with which `advise` sizes a cluster.

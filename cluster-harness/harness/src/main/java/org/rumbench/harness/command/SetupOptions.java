@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.CommandSweep;
-import org.rumbench.harness.plan.RunOption;
-import org.rumbench.harness.plan.WorkloadOptions;
+import org.rumbench.harness.plan.catalogue.RunOption;
+import org.rumbench.harness.plan.catalogue.WorkloadOptions;
+import org.rumbench.harness.plan.planner.CommandSweep;
 import picocli.CommandLine.Option;
 
 /// The options of `run` that spell settings.

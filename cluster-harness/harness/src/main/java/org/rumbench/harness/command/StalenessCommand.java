@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.simulation.staleness.Comparison;
 import org.rumbench.simulation.staleness.MessageTimes;
 import org.rumbench.simulation.staleness.Setting;

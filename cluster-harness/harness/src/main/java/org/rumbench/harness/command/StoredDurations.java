@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.TimeForecast;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.harness.run.QuickstartTails;
 
 /// The forecast durations of the experiments in a directory. Planning them all takes seconds, so those of the built-in

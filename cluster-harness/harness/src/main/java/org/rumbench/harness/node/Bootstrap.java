@@ -19,9 +19,9 @@ import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Transitions;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.ExternalModule;
-import org.rumbench.harness.plan.NodeSettings;
 import org.rumbench.harness.plan.TopologySettings;
+import org.rumbench.harness.plan.catalogue.NodeSettings;
+import org.rumbench.harness.plan.engines.ExternalModule;
 
 /// Decides who a node is, from its command line, its directory and the running members, and reserves its address.
 /// It writes nothing.

@@ -17,7 +17,7 @@ import org.rumbench.cluster.node.NodeState;
 import org.rumbench.cluster.node.system.Surroundings;
 import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
-import org.rumbench.harness.plan.NodeSettings;
+import org.rumbench.harness.plan.catalogue.NodeSettings;
 import org.rumbench.runtime.Environment;
 
 /// Executes the control requests of one node, on its loop.

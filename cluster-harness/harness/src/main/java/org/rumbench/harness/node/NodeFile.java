@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
-import org.rumbench.harness.plan.NodeSettings;
+import org.rumbench.harness.plan.catalogue.NodeSettings;
 
 /// The contents of `node.properties`: all that a node needs to restart.
 ///

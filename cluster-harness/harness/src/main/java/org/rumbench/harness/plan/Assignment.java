@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// @param origin file and line, or the `--set` argument, for messages
 public record Assignment(String key, String text, Layer layer, String origin) {
   /// Starts the origin of a value that the command line sweeps.
-  static final String SWEEP_OPTION = "--sweep ";
+  public static final String SWEEP_OPTION = "--sweep ";
 
   /// Where a value comes from, from the lowest precedence to the highest.
   public enum Layer {
@@ -31,16 +31,16 @@ public record Assignment(String key, String text, Layer layer, String origin) {
   }
 
   /// Whether it distinguishes one point from the others.
-  boolean isVaried() {
+  public boolean isVaried() {
     return layer == Layer.POINT || layer == Layer.SWEEP;
   }
 
-  Assignment with(String newKey, String newText) {
+  public Assignment with(String newKey, String newText) {
     return new Assignment(newKey, newText, layer, origin);
   }
 
   /// Key to value; the last assignment of a key wins.
-  static SortedMap<String, String> texts(List<Assignment> assignments) {
+  public static SortedMap<String, String> texts(List<Assignment> assignments) {
     SortedMap<String, String> texts = new TreeMap<>();
     assignments.forEach(each -> texts.put(each.key, each.text));
     return texts;

@@ -28,7 +28,7 @@ public final class CommonRate {
   public static final Key<Double> FORECAST = Key.decimal("rate.forecast", "0",
       "base rate in op/s that the plan's times assume until rate.base is chosen; 0: that of a small machine");
 
-  static final Key<Boolean> ACROSS_POINTS = Key.bool("rate.acrossPoints", false,
+  public static final Key<Boolean> ACROSS_POINTS = Key.bool("rate.acrossPoints", false,
       "the named points share the base rate that the first of them chooses").perRun("move it to settings")
       .with(Key.Trait.SWITCH);
 
@@ -72,14 +72,14 @@ public final class CommonRate {
   }
 
   /// Turns common rates off where a point or the command line asks for a fraction of each design's throughput.
-  static void derive(PointSettings point, List<PhasePlan> phases) {
+  public static void derive(PointSettings point, List<PhasePlan> phases) {
     phases.stream().map(PhasePlan::name)
         .filter(name -> point.isSet(name + ".rateShare", Layer.POINT) || point.isSet(name + ".rateOf", Layer.POINT))
         .forEach(name -> point.deriveBelow(Layer.POINT, Rule.OWN_RATE, Map.of(name + SHARE, "0")));
   }
 
   /// Rejects a common rate that has nothing to be derived from.
-  static void check(Configuration settings, List<PhasePlan> phases) {
+  public static void check(Configuration settings, List<PhasePlan> phases) {
     phases.stream().takeWhile(phase -> !phase.isClosed(settings)).filter(phase -> isPending(settings, phase))
         .findFirst().ifPresent(phase -> {
           throw new UserException(phase.name() + SHARE + " needs a base rate; set " + BASE

@@ -34,11 +34,11 @@ public final class Key<T> {
 
   private static final Pattern OFF = Pattern.compile("0(\\.0*)?|false|-|none|off");
 
-  final Setting setting;
+  public final Setting setting;
   private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
   /// For someone who varies a key that is read once per run; null for the others.
-  @Nullable String perRunAdvice;
-  Consumer<Configuration> rangeCheck = _ -> {};
+  public @Nullable String perRunAdvice;
+  public Consumer<Configuration> rangeCheck = _ -> {};
   private final Function<String, T> parser;
   private final List<Function<Configuration, @Nullable String>> conditions = new ArrayList<>();
   private final Map<String, String> synonyms = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -82,7 +82,7 @@ public final class Key<T> {
   }
 
   /// Accepts another name for a choice. Runs record the choice.
-  Key<T> withSynonym(String synonym, String choice) {
+  public Key<T> withSynonym(String synonym, String choice) {
     synonyms.put(synonym, choice);
     return this;
   }
@@ -126,7 +126,7 @@ public final class Key<T> {
     return this;
   }
 
-  Key<T> perRun(String advice) {
+  public Key<T> perRun(String advice) {
     perRunAdvice = advice;
     return this;
   }
@@ -155,7 +155,7 @@ public final class Key<T> {
         : setting.kind() == Kind.TEXT ? !text.equals(setting.defaultValue()) : !isOff(text);
   }
 
-  static boolean isOff(String text) {
+  public static boolean isOff(String text) {
     return OFF.matcher(text).matches();
   }
 
@@ -170,7 +170,7 @@ public final class Key<T> {
   }
 
   /// As [Setting#checked], within the limit.
-  String checked(String given, String origin) {
+  public String checked(String given, String origin) {
     String text = setting.checked(synonyms.getOrDefault(given.strip(), given), origin);
     if (limit < Long.MAX_VALUE && Double.parseDouble(text) > limit) {
       throw new UserException(String.format(Locale.ROOT, "%s: %s is %s, above the limit of %,d; lower it", origin, this,

@@ -15,7 +15,7 @@ public final class KeyNames {
   /// The setting that chooses the target.
   public static final String TARGET = "target";
   /// The setting that selects some of an experiment's named points.
-  static final String POINTS = "points";
+  public static final String POINTS = "points";
 
   private KeyNames() {}
 
@@ -30,14 +30,14 @@ public final class KeyNames {
   }
 
   /// The key that sets an engine option for every design; any other key itself.
-  static String sharedKeyOf(String key) {
+  public static String sharedKeyOf(String key) {
     return key.startsWith(ENGINE_PREFIX)
         ? SHARED_PREFIX + key.substring(key.indexOf('.', ENGINE_PREFIX.length()) + 1)
         : key;
   }
 
   /// The names in the value of `engines` or [#POINTS].
-  static List<String> listed(String text) {
+  public static List<String> listed(String text) {
     return text.isBlank() ? List.of() : Arrays.stream(text.split(",", -1)).map(String::strip).toList();
   }
 }

@@ -15,13 +15,13 @@ public final class Levels {
   /// The setting.
   public static final String KEY = "cluster.level";
   /// R and W are what their own settings say.
-  static final String NUMBERS = "numbers";
+  public static final String NUMBERS = "numbers";
   /// Its values.
-  static final List<String> NAMES =
+  public static final List<String> NAMES =
       List.of(NUMBERS, "one", "quorum", "all", "read-one", "write-one", "strong", "local-quorum", "each-quorum");
 
-  static final String READ = "cluster.readQuorum";
-  static final String WRITE = "cluster.writeQuorum";
+  public static final String READ = "cluster.readQuorum";
+  public static final String WRITE = "cluster.writeQuorum";
   private static final String STRONG = "strong";
 
   private Levels() {}
@@ -77,7 +77,7 @@ public final class Levels {
   ///
   /// Only what `--set` says takes the place of the other kind, and only if that is in the file for all cells: not if the
   /// experiment varies it.
-  static Configuration withQuorums(Configuration merged, PointSettings point) {
+  public static Configuration withQuorums(Configuration merged, PointSettings point) {
     Predicate<String> isGiven = key -> point.isSet(key, Layer.COMMAND_LINE) && !point.isVaried(key);
     boolean isReplaced = (isGiven.test(READ) || isGiven.test(WRITE)) && !point.isSet(KEY, Layer.POINT);
     Configuration settings = isReplaced ? merged.with(Map.of(KEY, NUMBERS)) : merged;

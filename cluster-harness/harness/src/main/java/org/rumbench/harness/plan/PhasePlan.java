@@ -17,10 +17,10 @@ import org.rumbench.harness.UserException;
 public record PhasePlan(
     String name, String arrival, long seconds, long inFlight, double rate, double rateShare, double commonShare) {
   /// These two end the keys of its own mix and of its limit in overwrites.
-  static final String MIX = ".mix";
-  static final String OVERWRITES = ".overwrites";
+  public static final String MIX = ".mix";
+  public static final String OVERWRITES = ".overwrites";
   /// The mix of a phase that has none of its own.
-  static final String OF_WORKLOAD = "workload";
+  public static final String OF_WORKLOAD = "workload";
   /// The arrival process that follows the timestamps of a trace.
   public static final String RECORDED = "recorded";
 

@@ -16,7 +16,7 @@ import org.rumbench.harness.plan.Assignment.Layer;
 ///
 /// A rule yields to what the experiment or the user set, unless it says otherwise. A second rule that changes a setting
 /// is a bug, and throws.
-final class PointSettings {
+public final class PointSettings {
   private final List<Assignment> assignments;
   private final Configuration stated;
   private final Map<String, Set<Layer>> layers;
@@ -25,7 +25,7 @@ final class PointSettings {
   private Configuration current;
 
   /// `layers` has those that set each key, and `ofWorkloadFile` the keys whose values are the workload file's.
-  PointSettings(
+  public PointSettings(
       List<Assignment> assignments, Configuration stated, Map<String, Set<Layer>> layers, Set<String> ofWorkloadFile) {
     this.assignments = assignments;
     this.stated = stated;
@@ -35,14 +35,14 @@ final class PointSettings {
   }
 
   /// Settings without an experiment, as of a node or a YCSB client.
-  static PointSettings of(Configuration settings, Collection<String> given) {
+  public static PointSettings of(Configuration settings, Collection<String> given) {
     Map<String, Set<Layer>> layers = new HashMap<>();
     given.forEach(key -> layers.put(key, EnumSet.of(Layer.SETTINGS)));
     return new PointSettings(List.of(), settings, layers, Set.of());
   }
 
   /// For a trial whose results are not kept.
-  PointSettings copy() {
+  public PointSettings copy() {
     PointSettings copy = new PointSettings(assignments, stated, layers, ofWorkloadFile);
     copy.rules.putAll(rules);
     copy.current = current;
@@ -50,27 +50,27 @@ final class PointSettings {
   }
 
   /// Every value given for the point, from the lowest precedence to the highest.
-  List<Assignment> assignments() {
+  public List<Assignment> assignments() {
     return assignments;
   }
 
   /// The values after the rules so far.
-  Configuration current() {
+  public Configuration current() {
     return current;
   }
 
   /// The values before any rule.
-  Configuration stated() {
+  public Configuration stated() {
     return stated;
   }
 
   /// Whether the experiment or the user sets a key.
-  boolean isSet(String key) {
+  public boolean isSet(String key) {
     return layers.containsKey(key);
   }
 
   /// Whether this layer or a higher one sets a key.
-  boolean isSet(String key, Layer lowest) {
+  public boolean isSet(String key, Layer lowest) {
     return isSet(key, lowest, Layer.COMMAND_LINE);
   }
 
@@ -79,32 +79,32 @@ final class PointSettings {
   }
 
   /// Whether the point or its sweep sets a key.
-  boolean isVaried(String key) {
+  public boolean isVaried(String key) {
     return isSet(key, Layer.POINT, Layer.SWEEP);
   }
 
   /// The keys that this layer or a higher one sets, with their stated values.
-  SortedMap<String, String> setFrom(Layer lowest) {
+  public SortedMap<String, String> setFrom(Layer lowest) {
     SortedMap<String, String> texts = new TreeMap<>(stated.texts());
     texts.keySet().removeIf(key -> !isSet(key, lowest));
     return texts;
   }
 
-  boolean isOfWorkloadFile(String key) {
+  public boolean isOfWorkloadFile(String key) {
     return ofWorkloadFile.contains(key);
   }
 
   /// Whether a key is neither set nor derived.
-  boolean isOpen(String key) {
+  public boolean isOpen(String key) {
     return !isSet(key) && !rules.containsKey(key);
   }
 
-  Optional<Rule> ruleOf(String key) {
+  public Optional<Rule> ruleOf(String key) {
     return Optional.ofNullable(rules.get(key));
   }
 
   /// Why each derived value is what it is.
-  SortedMap<String, String> reasons() {
+  public SortedMap<String, String> reasons() {
     SortedMap<String, String> reasons = new TreeMap<>();
     rules.forEach((key, rule) -> {
       if (!current.text(key).equals(stated.texts().get(key))) {
@@ -115,33 +115,33 @@ final class PointSettings {
   }
 
   /// Gives a key its value, unless it is set.
-  void derive(Rule rule, String key, Object value) {
+  public void derive(Rule rule, String key, Object value) {
     derive(rule, Map.of(key, value.toString()));
   }
 
   /// Gives their values to the keys that are not set.
-  void derive(Rule rule, Map<String, String> values) {
+  public void derive(Rule rule, Map<String, String> values) {
     Map<String, String> unset = new HashMap<>(values);
     unset.keySet().removeIf(this::isSet);
     replace(rule, unset);
   }
 
   /// Gives their values to the keys that are open: for a rule that also yields to the earlier ones.
-  void deriveOpen(Rule rule, Map<String, String> values) {
+  public void deriveOpen(Rule rule, Map<String, String> values) {
     Map<String, String> open = new HashMap<>(values);
     open.keySet().removeIf(key -> !isOpen(key));
     replace(rule, open);
   }
 
   /// Gives their values to the keys that neither the layer `kept` nor a higher one sets.
-  void deriveBelow(Layer kept, Rule rule, Map<String, String> values) {
+  public void deriveBelow(Layer kept, Rule rule, Map<String, String> values) {
     Map<String, String> lower = new HashMap<>(values);
     lower.keySet().removeIf(key -> isSet(key, kept));
     replace(rule, lower);
   }
 
   /// Gives keys the only values that can work. Refuses another value of a sweep or the command line.
-  void force(Rule rule, Map<String, String> values, String reason) {
+  public void force(Rule rule, Map<String, String> values, String reason) {
     new TreeMap<>(values).forEach((key, text) -> UserException.require(
         !isSet(key, Layer.SWEEP) || stated.text(key).equals(text),
         key + " is " + stated.text(key) + ", but " + reason + "; leave it out"));
@@ -149,7 +149,7 @@ final class PointSettings {
   }
 
   /// Gives keys their values, whoever set them. [KeyEffects] names a value that is lost.
-  void replace(Rule rule, Map<String, String> values) {
+  public void replace(Rule rule, Map<String, String> values) {
     values.forEach((key, text) -> {
       Rule author = rules.computeIfAbsent(key, _ -> rule);
       if (author != rule && !text.equals(current.text(key))) {
@@ -160,14 +160,14 @@ final class PointSettings {
   }
 
   /// Takes over what a pure function of the current settings has changed.
-  void replace(Rule rule, Configuration changed) {
+  public void replace(Rule rule, Configuration changed) {
     Map<String, String> values = new HashMap<>(changed.texts());
     values.entrySet().removeAll(current.texts().entrySet());
     replace(rule, values);
   }
 
   /// Removes those of these keys that only the workload file has set.
-  void dropFromWorkloadFile(Set<String> keys) {
+  public void dropFromWorkloadFile(Set<String> keys) {
     SortedMap<String, String> texts = new TreeMap<>(current.texts());
     texts.keySet().removeIf(key -> keys.contains(key) && ofWorkloadFile.contains(key));
     current = new Configuration(texts);

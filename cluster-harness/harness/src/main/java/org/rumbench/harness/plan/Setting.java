@@ -33,7 +33,7 @@ public record Setting(String key, Kind kind, String defaultValue, List<String> c
 
   /// The text as runs record it, without spaces around it, in the setting's own letter case; refuses one that this
   /// setting cannot have, where `origin` says where it was given.
-  String checked(String given, String origin) {
+  public String checked(String given, String origin) {
     String text = given.strip();
     String number = SettingUnits.convert(key, text);
     try {
@@ -84,7 +84,7 @@ public record Setting(String key, Kind kind, String defaultValue, List<String> c
     }
   }
 
-  UserException refusal(String text, String origin, String wanted) {
+  public UserException refusal(String text, String origin, String wanted) {
     return new UserException(
         String.format(Locale.ROOT, "%s: %s is '%s', but must be %s", origin, key, text, wanted));
   }

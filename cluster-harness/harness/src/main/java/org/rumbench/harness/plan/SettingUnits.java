@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.rumbench.analysis.text.Units;
 
 /// Converts durations and sizes to the unit that ends the name of their setting: `2min` for `run.seconds` is 120.
-final class SettingUnits {
+public final class SettingUnits {
   private static final Pattern PERCENT = Pattern.compile("([0-9.]+) ?%");
   /// Cassandra's forms too.
   private static final Pattern PERCENTILE = Pattern.compile("(?i)p?([0-9.]+) ?(%|p|percentile)?");
@@ -15,7 +15,7 @@ final class SettingUnits {
   private SettingUnits() {}
 
   /// A quantity with a unit as a bare number. Any other text is returned unchanged, for the caller to validate.
-  static String convert(String key, String text) {
+  public static String convert(String key, String text) {
     Matcher percentage = (key.endsWith("Percentile") ? PERCENTILE : PERCENT).matcher(text);
     if (key.matches(".*[pP]ercent(ile)?") && percentage.matches()) {
       return percentage.group(1);
@@ -37,7 +37,7 @@ final class SettingUnits {
   }
 
   /// The end of an error message that says which units a key takes; empty if none.
-  static String hint(String key) {
+  public static String hint(String key) {
     return Units.ofSetting(key).filter(Units::isDurationOrSize)
         .map(unit -> " (in " + unit + "); it may be written as " + Units.expected(unit)).orElse("");
   }

@@ -48,7 +48,7 @@ public record Share(int driver, int drivers) {
   }
 
   /// Refuses a share of what only one process can drive, and of phases whose rates differ from driver to driver.
-  static void check(Configuration settings) {
+  public static void check(Configuration settings) {
     if (!of(settings).isPart()) {
       return;
     }

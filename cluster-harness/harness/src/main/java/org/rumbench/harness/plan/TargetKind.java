@@ -20,7 +20,7 @@ public enum TargetKind {
   /// Its name in a plan.
   public final String title;
   /// Nodes on one machine. Every node connects to every other, so the cost grows with the square.
-  final int maxNodes;
+  public final int maxNodes;
 
   TargetKind(String title, int maxNodes) {
     this.title = title;
@@ -35,7 +35,7 @@ public enum TargetKind {
     }
   }
 
-  static TargetKind of(String name) {
+  public static TargetKind of(String name) {
     return OWN.contains(name) ? valueOf(name.toUpperCase(Locale.ROOT)) : EXTERNAL;
   }
 

@@ -33,7 +33,7 @@ public final class TopologySettings {
   private static final Key<Double> LATENCY_MILLIS =
       Key.decimal(LATENCY, "0", "one-way latency added between data centres, at most 200").atMost(200)
           .onlyIf(TopologySettings::hasDataCentres, "there is only one data centre").with(Key.Trait.SWITCH);
-  static final List<Key<?>> SETTINGS = List.of(CENTRES, RACKS, WEIGHTS, REPLICAS, LATENCY_MILLIS);
+  public static final List<Key<?>> SETTINGS = List.of(CENTRES, RACKS, WEIGHTS, REPLICAS, LATENCY_MILLIS);
 
   private TopologySettings() {}
 
@@ -82,7 +82,7 @@ public final class TopologySettings {
   }
 
   /// The settings with the N that the replicas per data centre add up to.
-  static Configuration withReplicas(Configuration settings, boolean isTotalSet) {
+  public static Configuration withReplicas(Configuration settings, boolean isTotalSet) {
     String total = Integer.toString(replication(settings).replicas());
     UserException.require(!isTotalSet || settings.text(TOTAL_REPLICAS).equals(total),
         TOTAL_REPLICAS + " is " + settings.text(TOTAL_REPLICAS) + ", but " + REPLICAS + " adds up to " + total
@@ -91,7 +91,7 @@ public final class TopologySettings {
   }
 
   /// Refuses a topology that cannot exist. The number of nodes has been checked against its limit.
-  static void check(Configuration settings) {
+  public static void check(Configuration settings) {
     if (!settings.target().controlsNodes()) {
       SETTINGS.stream().filter(key -> !settings.text(key.name()).equals(key.setting.defaultValue()))
           .forEach(key -> settings.target().require(TargetKind::controlsNodes, key.name()));

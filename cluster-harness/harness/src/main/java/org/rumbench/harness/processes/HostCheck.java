@@ -12,10 +12,10 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.BuildDigest;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.NodeHosts;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.store.NodeHosts;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 
 /// Asks the hosts of a run, before anything is measured, whether they can take its nodes.
 public final class HostCheck {

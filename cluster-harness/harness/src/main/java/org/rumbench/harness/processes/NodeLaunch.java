@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExternalModule;
-import org.rumbench.harness.plan.NodeHosts;
+import org.rumbench.harness.plan.engines.ExternalModule;
+import org.rumbench.harness.plan.store.NodeHosts;
 
 /// How the processes of one node are started.
 ///

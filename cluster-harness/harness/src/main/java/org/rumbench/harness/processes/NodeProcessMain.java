@@ -36,7 +36,7 @@ import org.rumbench.harness.machine.GcPauses;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.UncaughtException;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.harness.targets.EventLog;
 import org.rumbench.harness.targets.Jobs;
 import org.rumbench.harness.targets.NodeSample;

@@ -14,7 +14,7 @@ import org.rumbench.cluster.net.system.MutualTls;
 import org.rumbench.cluster.net.system.TcpOptions;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.NodeHosts;
+import org.rumbench.harness.plan.store.NodeHosts;
 import org.rumbench.result.Directories;
 import org.rumbench.storage.system.TemporaryDirectory;
 

@@ -11,10 +11,10 @@ import org.rumbench.analysis.answer.TailCommand;
 import org.rumbench.analysis.text.ShellWords;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.PlannedRun;
-import org.rumbench.harness.plan.TraceSettings;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.PlannedRun;
+import org.rumbench.harness.plan.workload.TraceSettings;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.workload.system.WorkloadFiles;
 
 /// The `advise` command that ends a run of the user's workload, and forecasts the same workload on a real node.

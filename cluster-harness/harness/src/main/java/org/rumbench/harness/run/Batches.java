@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.machine.Machine;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
 
 /// Narrows the batches of a plan to what a machine can hold.
 ///

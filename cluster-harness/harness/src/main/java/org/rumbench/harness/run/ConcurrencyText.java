@@ -1,6 +1,6 @@
 package org.rumbench.harness.run;
 
-import static org.rumbench.harness.plan.Concurrency.requests;
+import static org.rumbench.harness.plan.sizing.Concurrency.requests;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.rumbench.harness.plan.ClientThreadSettings;
-import org.rumbench.harness.plan.Concurrency;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.PhaseWork;
-import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
-import org.rumbench.harness.plan.StoreKeys;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.sizing.ClientThreadSettings;
+import org.rumbench.harness.plan.sizing.Concurrency;
+import org.rumbench.harness.plan.store.StoreKeys;
+import org.rumbench.harness.plan.workload.PhaseWork;
 
 /// The line of a plan on how many requests really run concurrently.
 final class ConcurrencyText {

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Emulation;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.NodeDirectories;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.store.Emulation;
+import org.rumbench.harness.plan.store.NodeDirectories;
 
 /// What the file systems of a plan's data directories do to its timings.
 final class FileSystemNotices {

@@ -9,13 +9,13 @@ import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.DataSize;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.JvmMemory;
 import org.rumbench.harness.plan.KeyNames;
-import org.rumbench.harness.plan.NodeHosts;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.TraceSettings;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.sizing.DataSize;
+import org.rumbench.harness.plan.sizing.JvmMemory;
+import org.rumbench.harness.plan.store.NodeHosts;
+import org.rumbench.harness.plan.workload.TraceSettings;
 
 /// Refuses a plan with a cell that would run out of this machine's memory or open files.
 ///

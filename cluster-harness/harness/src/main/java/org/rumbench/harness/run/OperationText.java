@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.rumbench.harness.plan.KeyNames;
-import org.rumbench.harness.plan.PhaseWork;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.workload.PhaseWork;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.WorkloadSpec;
 

@@ -12,7 +12,7 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.PairedBlocks;
 import org.rumbench.harness.cell.TurnSample;
-import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.sizing.Turns;
 import org.rumbench.result.PairedError;
 import org.rumbench.result.PairedStatistic;
 import org.rumbench.result.PairedValue;

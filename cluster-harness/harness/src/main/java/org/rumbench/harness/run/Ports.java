@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.NodeHosts;
+import org.rumbench.harness.plan.store.NodeHosts;
 
 /// Whether the ports that a cell's nodes are to listen on are free, asked before anything is measured.
 final class Ports {

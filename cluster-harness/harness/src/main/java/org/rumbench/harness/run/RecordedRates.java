@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.MeasuredPhase;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.RateSource;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.workload.MeasuredPhase;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunRecord;
 

@@ -8,11 +8,11 @@ import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.MemoryBudget;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.TraceSettings;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.plan.workload.TraceSettings;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 
 /// The line of a plan on what its sweep keeps equal.
 final class SweepText {

@@ -8,7 +8,7 @@ import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 import org.rumbench.harness.cell.TimeForecast;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.method.PlannedCell;
 
 /// About how long a run still takes: the phase that is on by its own pace, the others by their forecast, put right by how
 /// long phases of the same name took before. One owner.

@@ -6,9 +6,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.StoreKeys;
-import org.rumbench.harness.plan.TraceSettings;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.store.StoreKeys;
+import org.rumbench.harness.plan.workload.TraceSettings;
 import org.rumbench.workload.trace.TraceSummary;
 
 /// The plan's lines about a trace, which `run.json` and the report keep. Each is empty for a generated workload.

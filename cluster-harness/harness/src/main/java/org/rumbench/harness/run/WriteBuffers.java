@@ -11,14 +11,14 @@ import org.rumbench.analysis.text.Units;
 import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
-import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.DataSize;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.MemoryBudget;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.StoreSettings;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.method.CellScript;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.sizing.DataSize;
+import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.plan.store.StoreSettings;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Compares what the warm-up writes with a design's write buffer.

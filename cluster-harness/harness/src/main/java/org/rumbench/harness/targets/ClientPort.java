@@ -16,7 +16,7 @@ import org.rumbench.cluster.trace.RequestPath;
 import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
-import org.rumbench.harness.plan.StoreKeys;
+import org.rumbench.harness.plan.store.StoreKeys;
 import org.rumbench.workload.DriverLoop;
 import org.rumbench.workload.KeyValueTarget;
 import org.rumbench.workload.Operation;

@@ -8,7 +8,7 @@ import java.util.function.ToDoubleFunction;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.engine.OwnAccount;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;

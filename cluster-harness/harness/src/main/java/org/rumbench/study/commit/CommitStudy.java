@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;

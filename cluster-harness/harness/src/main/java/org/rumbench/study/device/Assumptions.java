@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.DeviceSettings;
-import org.rumbench.harness.plan.Emulation;
+import org.rumbench.harness.plan.store.DeviceSettings;
+import org.rumbench.harness.plan.store.Emulation;
 import org.rumbench.result.Cell;
 import org.rumbench.result.StudyResult;
 

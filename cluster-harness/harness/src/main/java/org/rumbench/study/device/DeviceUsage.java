@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.harness.machine.EmulatedDisks;
 import org.rumbench.harness.machine.EmulatedDisks.Counter;
-import org.rumbench.harness.plan.Emulation;
+import org.rumbench.harness.plan.store.Emulation;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.sim.Device;
 import org.rumbench.study.StudyContext;

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.PointLabels;
-import org.rumbench.harness.plan.SpaceLadders;
+import org.rumbench.harness.plan.engines.SpaceLadders;
 import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
 

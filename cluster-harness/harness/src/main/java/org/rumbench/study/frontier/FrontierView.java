@@ -15,7 +15,7 @@ import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.statistics.Estimate;
-import org.rumbench.harness.plan.SpaceLadders;
+import org.rumbench.harness.plan.engines.SpaceLadders;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;

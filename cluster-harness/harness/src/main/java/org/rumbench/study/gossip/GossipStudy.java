@@ -19,7 +19,7 @@ import org.rumbench.cluster.Heartbeats;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.StoreKeys;
+import org.rumbench.harness.plan.store.StoreKeys;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.rumbench.harness.plan.PlannedChange;
+import org.rumbench.harness.plan.store.PlannedChange;
 import org.rumbench.result.Cell;
 import org.rumbench.result.StudyResult;
 

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.NodeMetrics;
-import org.rumbench.harness.plan.PlannedChange;
+import org.rumbench.harness.plan.store.PlannedChange;
 import org.rumbench.harness.targets.MembershipControl;
 import org.rumbench.runtime.Completion;
 import org.rumbench.simulation.scenario.FaultTarget;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.rumbench.engine.EngineMetrics;
-import org.rumbench.harness.plan.MemoryBudget;
+import org.rumbench.harness.plan.store.MemoryBudget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;

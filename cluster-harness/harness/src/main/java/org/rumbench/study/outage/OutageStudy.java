@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
-import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.store.PlannedFaults;
 import org.rumbench.result.Agreement;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;

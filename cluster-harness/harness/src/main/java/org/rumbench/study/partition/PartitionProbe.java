@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.harness.plan.PlannedFault;
+import org.rumbench.harness.plan.store.PlannedFault;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Conflicts;

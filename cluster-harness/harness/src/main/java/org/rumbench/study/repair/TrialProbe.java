@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.PlannedChange;
+import org.rumbench.harness.plan.store.PlannedChange;
 import org.rumbench.study.Probe;
 import org.rumbench.study.membership.MembershipProbe;
 import org.rumbench.workload.DrivenSecond;

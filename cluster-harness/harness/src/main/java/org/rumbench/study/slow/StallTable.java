@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.answer.AnswerTable;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
-import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.sizing.Turns;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Event;
 import org.rumbench.result.EventKind;

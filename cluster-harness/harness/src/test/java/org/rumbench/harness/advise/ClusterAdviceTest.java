@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.advise.DesignSizing.Cluster;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.sim.DeviceModel;
 

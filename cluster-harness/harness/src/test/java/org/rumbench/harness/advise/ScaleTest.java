@@ -20,9 +20,9 @@ import org.rumbench.engine.cost.BackgroundReads;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.MemoryBudget;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 
 /// A scale model keeps the workload and the shape of the store, and the cost models agree with the simulations.
 class ScaleTest {

@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
 
 /// Measured processes and the one that steers them, as real processes.
 class CellProcessTest {

@@ -32,7 +32,7 @@ import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.engine.frame.EngineOpening;
 import org.rumbench.engine.frame.ForwardingEngine;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.PlannedRun;
+import org.rumbench.harness.plan.planner.PlannedRun;
 import org.rumbench.result.Mark;
 
 final class HarnessLimitTest {

@@ -3,7 +3,7 @@ package org.rumbench.harness.cell;
 import java.io.IOException;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.method.PlannedCell;
 
 /// Starts the cells of tests: in the test's JVM, unless the test is tagged [JvmGuard#FORKS]. Every JVM that it or its
 /// cell starts uses C1 and the serial collector, which halves the CPU time of a short cell.

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.harness.plan.CellScript;
-import org.rumbench.harness.plan.CellScript.Kind;
-import org.rumbench.harness.plan.CellScript.Step;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.CellScript;
+import org.rumbench.harness.plan.method.CellScript.Kind;
+import org.rumbench.harness.plan.method.CellScript.Step;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.OperationType;
 

@@ -22,7 +22,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.WriteBatch;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.Host;

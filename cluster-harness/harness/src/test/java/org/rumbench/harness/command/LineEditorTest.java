@@ -18,7 +18,7 @@ import org.jline.terminal.impl.DumbTerminal;
 import org.jline.terminal.spi.TerminalProvider;
 import org.junit.jupiter.api.Test;
 import org.rumbench.cluster.ClusterConfig;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.simulation.story.Prompt;
 import org.rumbench.simulation.story.StoryCluster;
 import picocli.CommandLine;

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Setting;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.catalogue.Settings;
+import org.rumbench.harness.plan.engines.Engines;
 
 /// The output of `settings` and `experiments`.
 class ListingsTest {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.harness.cell.FaultyFactory;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.store.Store;
 
 /// An uncaught exception ends a node's own process, but not a program that embeds a cluster.

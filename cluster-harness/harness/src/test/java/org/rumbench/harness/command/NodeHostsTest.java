@@ -32,7 +32,7 @@ import org.rumbench.analysis.metric.Metric;
 import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.harness.Main;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.NodeHosts;
+import org.rumbench.harness.plan.store.NodeHosts;
 import org.rumbench.harness.processes.NodeProcessMain;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.harness.plan.TestTraces;
+import org.rumbench.harness.plan.workload.TestTraces;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
 

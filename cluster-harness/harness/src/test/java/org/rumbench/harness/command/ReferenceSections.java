@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OptionSpec;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.engines.Engines;
 
 /// Writes a part of `docs/reference.md`. An optional module writes its own, because no other has it on its class path.
 public class ReferenceSections {

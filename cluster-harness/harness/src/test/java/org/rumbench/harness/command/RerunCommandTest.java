@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.RunInputs;
+import org.rumbench.harness.plan.planner.RunInputs;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Key;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
 import org.rumbench.result.FaultOutcome;

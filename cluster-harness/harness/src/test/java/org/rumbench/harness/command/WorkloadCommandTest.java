@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.metric.PhaseBytes;
-import org.rumbench.harness.plan.TestTraces;
+import org.rumbench.harness.plan.workload.TestTraces;
 import org.rumbench.result.RunStore;
 
 /// `run` with the options and the guesses of a YCSB user.

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.rumbench.harness.plan.AdHocExperiment;
-import org.rumbench.harness.plan.CommandSweep;
-import org.rumbench.harness.plan.PlannedRun;
-import org.rumbench.harness.plan.TestTraces;
-import org.rumbench.harness.plan.WorkloadOptions;
+import org.rumbench.harness.plan.catalogue.WorkloadOptions;
+import org.rumbench.harness.plan.planner.AdHocExperiment;
+import org.rumbench.harness.plan.planner.CommandSweep;
+import org.rumbench.harness.plan.planner.PlannedRun;
+import org.rumbench.harness.plan.workload.TestTraces;
 
 class AdviseStepTest {
   @TempDir private Path directory;

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.machine.LargeMachine;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
 
 /// Which cells run side by side, how many at a time, and what the plan says of it.
 @ExtendWith(LargeMachine.class)

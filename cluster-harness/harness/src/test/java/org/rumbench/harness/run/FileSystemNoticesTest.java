@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
 
 /// A directory's name stands for the type of its file system, since mounting one needs privileges.
 final class FileSystemNoticesTest {

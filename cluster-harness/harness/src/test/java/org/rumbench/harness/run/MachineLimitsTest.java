@@ -22,10 +22,10 @@ import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.result.Phase;
 
 /// Plans of `production-size` and the suite; none of them runs.

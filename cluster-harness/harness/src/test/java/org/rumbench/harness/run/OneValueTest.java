@@ -19,7 +19,7 @@ import org.rumbench.analysis.csv.DetailCsv;
 import org.rumbench.analysis.csv.SummaryCsv;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.cell.TurnSample;
-import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.sizing.Turns;
 import org.rumbench.report.ReportPage;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;

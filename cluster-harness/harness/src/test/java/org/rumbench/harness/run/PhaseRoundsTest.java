@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.cell.TurnSample;
-import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.sizing.Turns;
 import org.rumbench.harness.run.TurnMember.Observed;
 import org.rumbench.result.PairedError;
 import org.rumbench.result.PairedValue;

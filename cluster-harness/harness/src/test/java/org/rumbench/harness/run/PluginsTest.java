@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.engines.Plugins;
 
 /// Engines of jars that are added while the program runs.
 class PluginsTest {

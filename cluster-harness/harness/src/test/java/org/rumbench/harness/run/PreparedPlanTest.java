@@ -12,17 +12,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.engine.EngineOptions;
-import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.DataSize;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.MemoryBudget;
-import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.CellScript;
+import org.rumbench.harness.plan.method.PhaseLength;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.sizing.DataSize;
+import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 
 class PreparedPlanTest {
   private static final Path EXPERIMENTS = Path.of("../../workloads/experiments");

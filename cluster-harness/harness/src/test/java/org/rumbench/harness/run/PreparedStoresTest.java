@@ -35,7 +35,7 @@ import org.rumbench.engine.WriteBatch;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.result.Cell;
 import org.rumbench.result.PreparedStart;

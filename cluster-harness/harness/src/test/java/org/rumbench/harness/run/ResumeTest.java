@@ -28,7 +28,7 @@ import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.BuildDigest;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.CommonRate;
-import org.rumbench.harness.plan.RunInputs;
+import org.rumbench.harness.plan.planner.RunInputs;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Directories;
 import org.rumbench.result.Mark;

@@ -21,7 +21,7 @@ import org.rumbench.analysis.whatif.VariantRow;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;

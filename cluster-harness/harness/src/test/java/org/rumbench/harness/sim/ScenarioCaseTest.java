@@ -13,7 +13,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.StorageEngine;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.Step;
 import org.rumbench.simulation.scenario.Scenario;

@@ -21,7 +21,7 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.ReadOutcome;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.runtime.Priority;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.testkit.Design;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.TestTraces;
+import org.rumbench.harness.plan.workload.TestTraces;
 import org.rumbench.result.Cell;
 import org.rumbench.study.BuiltInRun;
 

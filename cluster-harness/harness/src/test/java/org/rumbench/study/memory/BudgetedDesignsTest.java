@@ -24,7 +24,7 @@ import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.engine.budget.BudgetedFactory;
-import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.IoPurpose;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.warning.MissingValue;
-import org.rumbench.harness.plan.DirectReads;
+import org.rumbench.harness.plan.sizing.DirectReads;
 import org.rumbench.result.Cell;
 import org.rumbench.runtime.Host;
 import org.rumbench.study.BuiltInRun;

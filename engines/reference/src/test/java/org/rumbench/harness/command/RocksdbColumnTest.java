@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.sizing.Turns;
 import org.rumbench.harness.run.PlanText;
 
 /// The terms on which RocksDB joins `ycsb-suite`.

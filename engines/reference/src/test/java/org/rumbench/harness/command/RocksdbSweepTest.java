@@ -17,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.PlannedRun;
-import org.rumbench.harness.plan.WorkloadSettings;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.planner.PlannedRun;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunStore;
 

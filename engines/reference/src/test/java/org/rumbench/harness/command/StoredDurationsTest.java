@@ -13,8 +13,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.machine.LargeMachine;
-import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.PinnedPlans;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.planner.PinnedPlans;
 
 /// This module can plan the experiments with external engines too. `-Drewrite` stores the durations anew.
 @ExtendWith(LargeMachine.class)

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunRecord;

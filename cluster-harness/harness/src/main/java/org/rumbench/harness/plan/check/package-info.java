@@ -1,0 +1,7 @@
+/// Refusals and notices for points whose settings are complete.
+///
+/// It changes no setting, and must not know the planner or the finished plan.
+@NullMarked
+package org.rumbench.harness.plan.check;
+
+import org.jspecify.annotations.NullMarked;

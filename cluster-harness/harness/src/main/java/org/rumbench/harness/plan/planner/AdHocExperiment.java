@@ -1,0 +1,92 @@
+package org.rumbench.harness.plan.planner;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Levels;
+import org.rumbench.harness.plan.check.KeyEffects;
+import org.rumbench.harness.plan.check.WorkloadWords;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.experiment.ExperimentReader;
+import org.rumbench.harness.plan.experiment.YamlValue;
+import org.rumbench.harness.plan.method.MethodKeys;
+import org.rumbench.harness.plan.sizing.ClusterSize;
+import org.rumbench.harness.plan.workload.TraceSettings;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
+import org.rumbench.result.Phase;
+import org.rumbench.workload.WorkloadSpec;
+
+/// The experiment of a run that names none: the quickstart, or `replay` for a trace, titled by what was asked.
+public final class AdHocExperiment {
+  /// Stands for it in place of an experiment's name.
+  public static final String NAME = "(ad hoc)";
+
+  private AdHocExperiment() {}
+
+  static PlannedRun plan(Path directory, Map<String, String> given) {
+    if (given.getOrDefault(TraceSettings.KEY, "-").equals("-")) {
+      Map<String, String> preparation = Map.of(MethodKeys.PREPARED.name(), "large");
+      return PlannedRun.of(basedOn("quickstart", preparation, directory, given), given);
+    }
+    // Commands that were written for the quickstart's phases keep working.
+    List<String> unused = given.keySet().stream().filter(key -> key.startsWith(Phase.MAX + ".")).sorted().toList();
+    Map<String, String> used = new TreeMap<>(given);
+    unused.forEach(used::remove);
+    PlannedRun run = PlannedRun.of(basedOn("replay", Map.of(), directory, given), used);
+    return unused.isEmpty()
+        ? run
+        : withNotice(run, KeyEffects.notice(unused, "a trace is replayed in one phase, " + Phase.RUN));
+  }
+
+  private static ExperimentFile basedOn(
+      String name, Map<String, String> settings, Path directory, Map<String, String> given) {
+    YamlValue root = with(PlannedRun.find(name, directory, given).document(), Map.of("group", NAME))
+        .mapEntries((field, value) -> field.equals("settings") ? with(value, settings) : value);
+    return ExperimentReader.read(root, _ -> {});
+  }
+
+  private static PlannedRun withNotice(PlannedRun run, String notice) {
+    ExperimentPlan plan = run.plan();
+    List<String> notices = Stream.concat(plan.notices().stream(), Stream.of(notice)).toList();
+    return new PlannedRun(plan.with(plan.experiment(), notices), run.given(), run.workloads());
+  }
+
+  /// Titles the plan of such an experiment by its settings, which a rerun may have changed.
+  static ExperimentPlan titled(ExperimentPlan plan) {
+    if (!plan.experiment().group().equals(NAME)) {
+      return plan;
+    }
+    WorkloadSpec spec = WorkloadSettings.workload(plan.base());
+    String name = !plan.experiment().sweep().isEmpty() ? "sweep"
+        : WorkloadWords.isYcsb(plan.base()) ? "ycsb-" + spec.name() : "workload";
+    YamlValue root = with(plan.experiment().document(), Map.of("name", name, "question", question(plan, spec)));
+    ExperimentFile titled = ExperimentReader.read(root, _ -> {}).withAgainst(plan.experiment().against())
+        .withSweep(plan.experiment().sweep());
+    return plan.with(titled, plan.notices());
+  }
+
+  private static YamlValue with(YamlValue map, Map<String, String> texts) {
+    Map<String, YamlValue> entries = new LinkedHashMap<>(map.map());
+    new TreeMap<>(texts).forEach((key, text) -> entries.put(key, map.get(key).withText(text)));
+    return map.withEntries(entries);
+  }
+
+  private static String question(ExperimentPlan plan, WorkloadSpec spec) {
+    Configuration settings = plan.base();
+    String workload = spec.replay() != null ? "the trace" : WorkloadWords.title(settings);
+    String designs = plan.designs().size() > 2 ? "each design" : String.join(" or ", plan.designs());
+    if (!plan.experiment().sweep().isEmpty()) {
+      // The workload and the cluster may differ by point.
+      return "What does %s cost, over %s?".formatted(designs, String.join(" and ", plan.experiment().sweep().keySet()));
+    }
+    long nodes = settings.longOf(ClusterSize.NODES);
+    String target = nodes == 1 ? "one node" : "%s nodes (N=%s, R=%s, W=%s)".formatted(nodes,
+        settings.text(ClusterSize.REPLICAS), settings.text(Levels.READ), settings.text(Levels.WRITE));
+    return "What does %s cost under %s, on %s?"
+        .formatted(designs, workload, settings.target().isBare() ? "a single engine" : target);
+  }
+}

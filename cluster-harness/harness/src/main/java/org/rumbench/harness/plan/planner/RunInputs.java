@@ -1,0 +1,193 @@
+package org.rumbench.harness.plan.planner;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.KeyNames;
+import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.catalogue.LocalSettings;
+import org.rumbench.harness.plan.catalogue.RetiredSettings;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.experiment.ExperimentReader;
+import org.rumbench.harness.plan.experiment.YamlDocument;
+import org.rumbench.harness.plan.experiment.YamlValue;
+import org.rumbench.harness.plan.workload.TraceSettings;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
+import org.rumbench.storage.system.UserText;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+
+/// The file `inputs.yaml` of a run directory: what is needed to plan the run again. It holds no paths, hosts or secrets
+/// ([LocalSettings]). `docs/internals/runs.md` describes the format. Immutable.
+public final class RunInputs {
+  /// Its name in a run directory.
+  public static final String FILE = "inputs.yaml";
+  private static final String VERSION = "1";
+  private static final List<String> FIELDS =
+      List.of("version", "build", "experiment", "set", "workloads", "traces", "rates");
+  private static final long MAX_BYTES = 16 << 20;
+
+  private final YamlValue root;
+
+  private RunInputs(YamlValue root) {
+    this.root = root;
+  }
+
+  /// The content of the file for a run. `rates` are the offered rates that it takes from an earlier run.
+  public static String text(PlannedRun run, String build, Map<String, String> rates) {
+    LocalSettings local = new LocalSettings(run.plan().experiment());
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("version", VERSION);
+    fields.put("build", build);
+    fields.put("experiment", experiment(run, local));
+    Map<String, String> set = normalized(run.given());
+    set.replaceAll(local::stored);
+    fields.put("set", set);
+    fields.put("workloads", workloads(run, local));
+    fields.put("traces", run.plan().cells().stream()
+        .flatMap(cell -> Stream.ofNullable(cell.configuration().texts().get(TraceSettings.DIGEST))).distinct().toList());
+    fields.put("rates", new TreeMap<>(rates));
+    return dump(fields);
+  }
+
+  private static Object experiment(PlannedRun run, LocalSettings local) {
+    YamlValue stored = local.storedExperiment();
+    SequencedMap<String, YamlValue> fields = new LinkedHashMap<>(stored.map());
+    fields.putFirst("name", stored.withText(run.plan().experiment().name()));
+    return Objects.requireNonNull(stored.withEntries(fields).plain());
+  }
+
+  private static Object workloads(PlannedRun run, LocalSettings local) {
+    Map<String, Object> workloads = new TreeMap<>();
+    run.workloads().forEach((spec, content) -> {
+      Map<String, String> properties = new TreeMap<>(content);
+      properties.replaceAll((name, text) -> local.stored(KeyNames.YCSB_PREFIX + name, text));
+      workloads.put(nameOf(spec), Map.of("properties", properties));
+    });
+    return workloads;
+  }
+
+  private static String nameOf(String spec) {
+    return spec.replaceFirst("^/(.*/)?", ".../");
+  }
+
+  private static String dump(Object tree) {
+    return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).setSplitLines(false).build())
+        .dumpToString(tree);
+  }
+
+  /// Reads the file of a run directory, or throws a [UserException].
+  public static RunInputs read(Path directory) {
+    Path file = directory.resolve(FILE);
+    if (!Files.isRegularFile(file)) {
+      throw new UserException(directory + " has no " + FILE + ": it was merged, or written by an earlier release; "
+          + "use the command in its report");
+    }
+    YamlValue root;
+    try {
+      if (Files.size(file) > MAX_BYTES) {
+        throw new IOException("over " + MAX_BYTES + " bytes");
+      }
+      root = YamlDocument.parse(file, UserText.of(Files.readAllBytes(file)));
+    } catch (IOException e) {
+      throw new UserException(file + ": cannot be read: " + e.getMessage());
+    }
+    if (root.has("version") && !root.get("version").text().equals(VERSION)) {
+      throw root.get("version").error("this release reads only version " + VERSION + "; use a newer one");
+    }
+    root.allowOnly(FIELDS);
+    for (String field : FIELDS) {
+      if (!root.has(field)) {
+        throw root.get(field).error("is missing; copy the run again");
+      }
+    }
+    return new RunInputs(RetiredSettings.droppedFrom(root));
+  }
+
+  /// The digest of the build that wrote it.
+  public String build() {
+    return root.get("build").text();
+  }
+
+  /// The offered rates that the run took from an earlier one.
+  public Map<String, String> rates() {
+    Setting rate = new Setting("rate", Setting.Kind.DECIMAL, "0", List.of(), "");
+    return texts(root.get("rates"), (key, text) -> rate.checked(text, root.get("rates").get(key).where()));
+  }
+
+  /// Plans the run again, with the rules of this build. `recorded` is its configuration in `run.json`,
+  /// `arguments` are the user's `--set`, and `own` is an experiment file that the user named in place of the stored one.
+  public PlannedRun plan(Map<String, String> recorded, Map<String, String> arguments, @Nullable ExperimentFile own) {
+    Map<String, String> given = normalized(arguments);
+    PlannedRun.loadPlugins(given);
+    ExperimentFile source = own != null ? own : ExperimentReader.read(root.get("experiment"), _ -> {});
+    LocalSettings local = new LocalSettings(source);
+    ExperimentFile file =
+        own != null ? own : ExperimentReader.read(local.restoredExperiment(given, recorded), _ -> {});
+    Map<String, String> set = texts(root.get("set"), (key, text) -> local.restored(key, text, given, recorded));
+    set.putAll(given);
+    Function<String, Map<String, String>> reader = spec -> {
+      if (spec.equals(given.get(WorkloadSettings.SPEC)) || (own != null && !set.containsKey(WorkloadSettings.SPEC))) {
+        return WorkloadSettings.read(file.path(), spec);
+      }
+      YamlValue workload = root.get("workloads").get(nameOf(spec));
+      if (workload.isAbsent()) {
+        throw workload.error("is missing; give the file with --set " + WorkloadSettings.SPEC + "=FILE");
+      }
+      return texts(workload.get("properties"),
+          (name, text) -> local.restored(KeyNames.YCSB_PREFIX + name, text, given, recorded));
+    };
+    return PlannedRun.of(file, set, reader);
+  }
+
+  /// Whether a run has the stored experiment, workloads and traces, apart from paths, hosts and secrets.
+  public boolean hasFilesOf(PlannedRun run) {
+    YamlValue other = YamlDocument.parse(root.file(), text(run, "", Map.of()));
+    return filesIn(root).equals(filesIn(other));
+  }
+
+  /// Only the properties of a workload count, since some stored ones also have a `notice`.
+  private static List<@Nullable Object> filesIn(YamlValue inputs) {
+    YamlValue workloads = inputs.get("workloads").mapEntries((_, workload) -> workload.get("properties"));
+    return Stream.of(inputs.get("experiment"), workloads, inputs.get("traces")).map(YamlValue::plain).toList();
+  }
+
+  /// Whether a `--set` argument only repeats a stored one, or gives a value of the kind that is not stored.
+  public boolean allows(PlannedRun run, String key, String text) {
+    String name = KeyNames.keyOf(key);
+    return !new LocalSettings(run.plan().experiment()).stored(name, text).equals(text)
+        || root.get("set").get(name).text().equals(text);
+  }
+
+  /// The content of the file with one more `--set` argument.
+  public String textWith(String key, String text) {
+    Map<String, YamlValue> set = new TreeMap<>(root.get("set").map());
+    set.put(key, root.withText(text));
+    return dump(Objects.requireNonNull(
+        root.mapEntries((field, node) -> field.equals("set") ? node.withEntries(set) : node).plain()));
+  }
+
+  private static Map<String, String> texts(YamlValue node, BinaryOperator<String> change) {
+    Map<String, String> texts = new TreeMap<>();
+    node.map().forEach((key, value) -> texts.put(key, change.apply(key, value.text())));
+    return texts;
+  }
+
+  private static Map<String, String> normalized(Map<String, String> arguments) {
+    Map<String, String> texts = new TreeMap<>();
+    new TreeMap<>(arguments).forEach((key, text) -> texts.put(KeyNames.keyOf(key), text));
+    return texts;
+  }
+}
