@@ -6,6 +6,8 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -13,6 +15,9 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -32,6 +37,12 @@ final class ModuleRules {
           "history", "text", "recorded", "statistics", "metric", "csv", "verdict", "compare", "warning", "answer",
           "micro", "whatif")
       .map(name -> "org.rumbench.analysis." + name).toList();
+
+  /// The packages of the planner, from the bottom.
+  private static final List<String> PLAN_LAYERS = Stream.of(
+          "", ".engines", ".workload", ".store", ".experiment", ".method", ".sizing", ".catalogue", ".check",
+          ".planner")
+      .map(name -> "org.rumbench.harness.plan" + name).toList();
 
   private ModuleRules() {}
 
@@ -179,11 +190,35 @@ final class ModuleRules {
   /// It cannot see the use of a constant, which the compiler inlines.
   @ArchTest
   static void theAnalysisDependsDownwards(JavaClasses all) {
-    for (int i = 0; i < ANALYSIS_LAYERS.size() - 1; i++) {
-      String[] above = ANALYSIS_LAYERS.subList(i + 1, ANALYSIS_LAYERS.size()).toArray(String[]::new);
-      noClasses().that().resideInAPackage(ANALYSIS_LAYERS.get(i))
+    checkDownwards(ANALYSIS_LAYERS, all);
+  }
+
+  @ArchTest
+  static final ArchRule THE_PLANNER_IS_IN_ITS_LAYERS = classes()
+      .that().resideInAPackage("org.rumbench.harness.plan..").and().doNotHaveSimpleName("package-info")
+      .should().resideInAnyPackage(PLAN_LAYERS.toArray(String[]::new))
+      .because("a new package needs a place in PLAN_LAYERS and in docs/internals/architecture.md");
+
+  /// The names of keys are constants, which the compiler inlines, so this reads the imports too.
+  @ArchTest
+  static void thePlannerDependsDownwards(JavaClasses all) throws IOException {
+    checkDownwards(PLAN_LAYERS, all);
+    for (int i = 0; i < PLAN_LAYERS.size() - 1; i++) {
+      try (Stream<Path> files = Files.list(Path.of("src/main/java", PLAN_LAYERS.get(i).split("\\.")))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          assertThat(Files.readString(file).lines().filter(line -> line.startsWith("import ")).collect(joining()))
+              .as("the imports of %s", file).doesNotContain(PLAN_LAYERS.subList(i + 1, PLAN_LAYERS.size()));
+        }
+      }
+    }
+  }
+
+  private static void checkDownwards(List<String> layers, JavaClasses all) {
+    for (int i = 0; i < layers.size() - 1; i++) {
+      String[] above = layers.subList(i + 1, layers.size()).toArray(String[]::new);
+      noClasses().that().resideInAPackage(layers.get(i))
           .should().dependOnClassesThat().resideInAnyPackage(above)
-          .because("numbers come before metrics, verdicts, warnings and the answer: move the shared code down")
+          .because("a layer knows only those below it: move the shared code down")
           .check(all);
     }
   }
