@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Key;
+import org.rumbench.harness.plan.catalogue.RetiredSettings;
 import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.engines.Plugins;
@@ -71,6 +72,7 @@ final class StoreProperties {
 
   private static void checkKnown(String name, String key, Set<String> known) {
     if (!known.contains(key)) {
+      RetiredSettings.refuse(key, name);
       String hint = Likely.of(key, known, Math.max(2, key.length() / 4))
           .map(likely -> "did you mean " + PREFIX + likely + "?")
           .orElse("there are engine, target, durability, storage, data.dir, and cluster.* and engine.* as in "

@@ -14,6 +14,7 @@ import org.rumbench.engine.cost.KeyModel;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
+import org.rumbench.harness.plan.catalogue.RetiredSettings;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.engines.SpaceLadders;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
@@ -49,6 +50,7 @@ public record Question(
       double dataBytes, double memoryBytes, double diskBytes, Map<String, String> given, List<String> notes)
       throws IOException {
     for (String key : given.keySet()) {
+      RetiredSettings.refuse(key, "--set");
       if (RESERVED.matcher(key).matches()) {
         throw new UserException("--set " + key + ": advise chooses this setting; use --data, --memory or --trace");
       }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +47,15 @@ class RerunCommandTest {
 
     assertThat(inputs).content().contains("fitKeys", "maxReadLanes", "fitValues");
     assertThat(planOf(run)).contains("experiment: quorum-tail").isEqualTo(plain);
+  }
+
+  @Test
+  void adviseRefusesARetiredSettingToo() {
+    StringWriter text = new StringWriter();
+    String[] words = "advise --workload a --data 1GB --memory 1GiB --plan --set memory.fitKeys=false".split(" ", -1);
+
+    assertThat(RumbenchCommand.execute(new PrintWriter(text, true), words)).isEqualTo(2);
+    assertThat(text.toString()).contains("no longer exists", "CHANGELOG.md");
   }
 
   @Test

@@ -3,7 +3,6 @@ package org.rumbench.simulation.story;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.rumbench.storage.system.UserText;
 
 /// A line as words, and words as text that a terminal can show.
 ///
@@ -11,6 +10,8 @@ import org.rumbench.storage.system.UserText;
 /// begins with `#` begins a comment.
 final class Words {
   private static final int MOST_SHOWN = 60;
+  /// Stands for bytes that could not be decoded.
+  private static final char UNDECODED = '\ufffd';
 
   private Words() {}
 
@@ -26,8 +27,8 @@ final class Words {
         throw new Mistake("a " + first + " is unmatched: close the quote");
       }
       words.add(line.substring(isQuoted ? at + 1 : at, end));
-      if (UserText.isUndecoded(words.getLast())) {
-        throw new Mistake(shown(words.getLast()) + " " + UserText.UNDECODED);
+      if (words.getLast().indexOf(UNDECODED) >= 0) {
+        throw new Mistake(shown(words.getLast()) + " has a character that is not UTF-8; save the file as UTF-8");
       }
       int next = isQuoted ? end + 1 : end;
       at = afterBlanks(line, next);

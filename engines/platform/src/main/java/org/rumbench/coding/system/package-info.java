@@ -1,5 +1,5 @@
-/// What engines use of the machine without a seam, since no simulation depends on it: memory outside the heap, and the
-/// hint for spin loops.
+/// What needs no seam, since no simulation depends on it: memory outside the heap, the hint for spin loops, and the
+/// text of a user's file.
 @NullMarked
 package org.rumbench.coding.system;
 

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.coding.system.UserText;
 import org.rumbench.reference.system.UserFile;
 
 /// Parses an OPTIONS file for one column family. Every line counts, belongs to another family, or is refused with an
@@ -136,6 +137,9 @@ final class OptionsFile {
   }
 
   private boolean isChosen(String family) {
+    if (UserText.isUndecoded(family)) {
+      return false; // Several names may have become this one.
+    }
     return family.equals(familyName) || (familyName.contains("\\x") && typable(family).equalsIgnoreCase(familyName));
   }
 

@@ -1,7 +1,9 @@
 package org.rumbench.reference.rocksdb;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -284,6 +286,18 @@ class UserOptionsTest {
     Files.writeString(file, "[DBOptions]\n  wal_dir=café\n", windows);
     assertThatThrownBy(() -> WrittenOptions.of(Map.of("optionsFile", file.toString())))
         .hasMessageContainingAll("optionsFile", "line 2 ", "save the file as UTF-8");
+  }
+
+  @Test
+  void otherColumnFamiliesMayHaveNamesOfAnyBytes() throws IOException {
+    String others = "[CFOptions \"\0\"]\n[CFOptions \"\u00fe\"]\n  num_levels=3\n[CFOptions \"\u00ff\"]\n";
+    Path file = Files.writeString(directory.resolve("OPTIONS"), Files.readString(DB_BENCH) + others, ISO_8859_1);
+
+    assertSameAsDbBench(file);
+    assertThatCode(() -> WrittenOptions.of(Map.of("optionsFile", file.toString(), "columnFamily", "\\x00")))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> WrittenOptions.of(Map.of("optionsFile", file.toString(), "columnFamily", "\ufffd")))
+        .hasMessageContaining("has no column family");
   }
 
   static Stream<UnaryOperator<String>> layouts() {

@@ -52,7 +52,8 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "nodes.dir", "nodes.machines", "plugins.files",
           "plugins.path", "run.hangSeconds", "run.maxEvents", "run.repeats", "run.replaceSeconds", "driverCost",
-          "points", "whatIf", "workload.sharp", "jvm.minHeapMiB", "jvm.shared", CheckRow.ABSENT_DESIGNS,
+          "points", "whatIf", "workload.sharp", "jvm.minHeapMiB", "jvm.shared", "workload.read",
+          CheckRow.ABSENT_DESIGNS,
           SweptKeys.OF_COMMAND,
           "workload.zeroValues", "workload.trace", "workload.traceFile"); // A trace is identified by its digest.
 

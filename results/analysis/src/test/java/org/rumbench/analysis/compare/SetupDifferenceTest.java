@@ -66,6 +66,16 @@ final class SetupDifferenceTest {
   }
 
   @Test
+  void howAWorkloadFileWasDecodedIsNoDifference() throws IOException {
+    String key = "workload.read";
+    RunRecord run = run();
+    RunRecord older = ChangedRuns.settings(run, Map.of(key, "read as Windows-1252, because it is not UTF-8"), "");
+    RunRecord newer = ChangedRuns.settings(run, Map.of(key, "whole"), "");
+
+    assertThat(differences(ChangedRuns.explicit(older, key), ChangedRuns.explicit(newer, key))).isEmpty();
+  }
+
+  @Test
   void namesTheBoundOnWriteBackThatAnOlderRunLacks() throws IOException {
     String depth = "device.totalWriteBackDepth";
     RunRecord older = ChangedRuns.cells(run(), ChangedRuns::simulated);

@@ -1,8 +1,13 @@
 package org.rumbench.harness.plan.catalogue;
 
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.experiment.YamlValue;
 
@@ -10,6 +15,10 @@ import org.rumbench.harness.plan.experiment.YamlValue;
 public final class RetiredSettings {
   private static final List<String> NAMES = List.of(
       "cluster.maxReadLanes", "memory.fitKeys", "memory.fitValues", "sweep.separately", "workload.zipfLoadedFirst");
+  /// The fields of stored inputs that set, sweep or label a key.
+  private static final Pattern PLACE = Pattern.compile("(set\\.sweep(?!\\.separately)|set"
+      + "|experiment\\.(settings|sweep|labels|points\\.[^.]+\\.settings|aliases\\.[^.]+))\\.(?<key>[^=]+)(=.*)?");
+  private static final Pattern MAY_BE_EMPTY = Pattern.compile("set|experiment(\\.points\\.[^.]+)?");
 
   private RetiredSettings() {}
 
@@ -19,20 +28,28 @@ public final class RetiredSettings {
         origin + ": the setting " + key + " no longer exists; leave it out, and see CHANGELOG.md");
   }
 
-  /// Stored inputs without these settings, whether they are fixed, swept, or part of a point or an alias.
-  public static YamlValue droppedFrom(YamlValue stored) {
-    if (stored.items() != null) {
-      return stored.withItems(stored.list().stream().map(RetiredSettings::droppedFrom).toList());
-    }
-    if (!stored.isMap()) {
-      return stored;
+  /// Stored inputs without these settings, and without the aliases that set nothing else.
+  public static YamlValue droppedFrom(YamlValue inputs) {
+    YamlValue rest = without(NAMES, inputs);
+    Set<String> aliases = new HashSet<>(inputs.get("experiment").get("aliases").map().keySet());
+    aliases.removeAll(rest.get("experiment").get("aliases").map().keySet());
+    return without(aliases, rest);
+  }
+
+  private static YamlValue without(Collection<String> names, YamlValue node) {
+    if (!node.isMap()) {
+      return node;
     }
     Map<String, YamlValue> kept = new LinkedHashMap<>();
-    stored.map().forEach((key, value) -> {
-      if (NAMES.stream().noneMatch(name -> value.field().endsWith("." + name))) {
-        kept.put(key, droppedFrom(value));
+    node.map().forEach((key, value) -> {
+      YamlValue rest = without(names, value);
+      boolean isEmptied = value.isMap() && !value.map().isEmpty() && rest.map().isEmpty();
+      Matcher place = PLACE.matcher(value.field());
+      boolean isNamed = place.matches() && names.contains(place.group("key"));
+      if (!isNamed && (!isEmptied || MAY_BE_EMPTY.matcher(value.field()).matches())) {
+        kept.put(key, rest);
       }
     });
-    return stored.withEntries(kept);
+    return node.withEntries(kept);
   }
 }

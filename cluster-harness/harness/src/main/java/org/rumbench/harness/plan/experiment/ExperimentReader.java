@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.coding.system.UserText;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment;
 import org.rumbench.harness.plan.Assignment.Layer;
@@ -32,7 +33,6 @@ import org.rumbench.harness.plan.store.PlannedChanges;
 import org.rumbench.harness.plan.store.PlannedFault;
 import org.rumbench.harness.plan.store.PlannedFaults;
 import org.rumbench.result.AnswerSpec;
-import org.rumbench.storage.system.UserText;
 
 /// Reads an [ExperimentFile] from YAML. Every error is one line with file, line and field.
 public final class ExperimentReader {

@@ -13,6 +13,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.coding.system.UserText;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.Setting;
@@ -24,7 +25,6 @@ import org.rumbench.harness.plan.experiment.YamlDocument;
 import org.rumbench.harness.plan.experiment.YamlValue;
 import org.rumbench.harness.plan.workload.TraceSettings;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
-import org.rumbench.storage.system.UserText;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
@@ -128,7 +128,7 @@ public final class RunInputs {
   }
 
   /// Plans the run again, with the rules of this build. `recorded` is its configuration in `run.json`,
-  /// `arguments` are the user's `--set`, and `own` is an experiment file that the user named in place of the stored one.
+  /// `arguments` are the user's `--set`, and `own` is the user's experiment file in place of the stored one.
   public PlannedRun plan(Map<String, String> recorded, Map<String, String> arguments, @Nullable ExperimentFile own) {
     Map<String, String> given = normalized(arguments);
     PlannedRun.loadPlugins(given);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
@@ -134,6 +135,20 @@ class RunInputsTest {
         .allMatch(cell -> cell.configuration().longOf("workload.records") == 200);
     assertThat(inputs.rates()).containsKeys("rate.base", "own.rate_leveled_r1");
     assertThatThrownBy(() -> read("version: 2")).hasMessageContaining("use a newer one");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      sweep: {memory: {fitKeys: [true, false]}}                                          | {}
+      sweep: {memory.fitKeys: [true, false]}, labels: {memory.fitKeys=true: fitted}      | {}
+      aliases: {fit: {memory.fitKeys: "{}"}}, sweep: {fit: [true, false]}                | {fit: true}
+      points: {only: {settings: {memory: {fitValues: false}}}}                           | {}
+      question: Why?                                                                     | {sweep.memory.fitKeys: a}
+      """)
+  void whatOnlyARetiredSettingNeededIsDroppedWithIt(String fields, String set) throws IOException {
+    RunInputs inputs = edited("{name: small, designs: [leveled], " + fields + "}", set);
+
+    assertThat(inputs.plan(Map.of(), Map.of(), null).plan().cells()).hasSize(1);
   }
 
   @Test

@@ -1,4 +1,4 @@
-package org.rumbench.storage.system;
+package org.rumbench.coding.system;
 
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;

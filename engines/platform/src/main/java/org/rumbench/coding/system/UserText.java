@@ -1,4 +1,4 @@
-package org.rumbench.storage.system;
+package org.rumbench.coding.system;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,13 +41,22 @@ public final class UserText {
     return of(Files.readAllBytes(file));
   }
 
-  /// The text without its byte order mark, and with spaces for no-break spaces.
+  /// The [#decoded] text, unless it has a NUL.
   public static String of(byte[] bytes) throws IOException {
-    String text = reader(new ByteArrayInputStream(bytes)).readAllAsString();
+    return requireText(decoded(bytes));
+  }
+
+  /// The text without its byte order mark, and with spaces for no-break spaces.
+  public static String decoded(byte[] bytes) throws IOException {
+    return reader(new ByteArrayInputStream(bytes)).readAllAsString().replace(NO_BREAK_SPACE, ' ');
+  }
+
+  /// Returns the text, unless it has a NUL.
+  public static String requireText(String text) throws IOException {
     if (text.indexOf('\0') >= 0) {
       throw new IOException("not text, or UTF-16 without a byte order mark; save it as UTF-8");
     }
-    return text.replace(NO_BREAK_SPACE, ' ');
+    return text;
   }
 
   /// The same bytes, except that UTF-16 becomes UTF-8. It serves readers whose keys are bytes, which decoding would
