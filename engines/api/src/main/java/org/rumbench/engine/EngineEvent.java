@@ -41,23 +41,13 @@ public sealed interface EngineEvent {
   record MergeBegan(long atNanos, long inputBytes) implements EngineEvent {}
 
   /// It ended. `reason` says why it ran, for people; empty if unknown.
-  record MergeEnded(long atNanos, long inputBytes, long outputBytes, String reason) implements EngineEvent {
-    /// Without a known reason.
-    public MergeEnded(long atNanos, long inputBytes, long outputBytes) {
-      this(atNanos, inputBytes, outputBytes, "");
-    }
-  }
+  record MergeEnded(long atNanos, long inputBytes, long outputBytes, String reason) implements EngineEvent {}
 
   /// A value-log collection began.
   record CollectionBegan(long atNanos, long inputBytes) implements EngineEvent {}
 
   /// It ended. `reason` says why it ran, for people; empty if unknown.
-  record CollectionEnded(long atNanos, long inputBytes, long rewrittenBytes, String reason) implements EngineEvent {
-    /// Without a known reason.
-    public CollectionEnded(long atNanos, long inputBytes, long rewrittenBytes) {
-      this(atNanos, inputBytes, rewrittenBytes, "");
-    }
-  }
+  record CollectionEnded(long atNanos, long inputBytes, long rewrittenBytes, String reason) implements EngineEvent {}
 
   /// A component of an engine changed its state; a memtable and a table of one number are two components.
   ///

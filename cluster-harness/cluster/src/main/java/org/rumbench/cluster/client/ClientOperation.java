@@ -225,11 +225,6 @@ public final class ClientOperation extends InFlight implements Runnable {
     return kind;
   }
 
-  /// The node that coordinated a successful operation; of a scan, its last page.
-  public int coordinator() {
-    return coordinator;
-  }
-
   /// How it ended.
   public Outcome outcome() {
     return outcome;

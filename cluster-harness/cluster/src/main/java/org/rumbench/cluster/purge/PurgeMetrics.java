@@ -10,6 +10,4 @@ package org.rumbench.cluster.purge;
 /// @param isCleaningUp  whether one is running
 public record PurgeMetrics(
     long purges, long tooOldWrites, long droppedWrites, long cleanups, long cleanupBytes, boolean isCleaningUp) {
-  /// All zero.
-  public static final PurgeMetrics NONE = new PurgeMetrics(0, 0, 0, 0, 0, false);
 }

@@ -245,7 +245,7 @@ class StallRecorderTest {
         return Step.DONE;
       }
     }, Priority.BACKGROUND);
-    assertThat(scheduler.assist(handle)).isTrue();
+    assertThat(scheduler.runOrJoin(handle)).isTrue();
   }
 
   private List<String> texts() {

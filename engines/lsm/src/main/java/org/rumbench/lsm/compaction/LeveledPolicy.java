@@ -64,20 +64,6 @@ public record LeveledPolicy(
     OptionCheck.within("levelMultiplier", levelMultiplier, 2, MAX_MULTIPLIER);
   }
 
-  /// The policy of RocksDB.
-  public LeveledPolicy(
-      int levelZeroTrigger, long baseLevelBytes, double levelMultiplier, long tableBytes, boolean isDynamic) {
-    this(levelZeroTrigger, baseLevelBytes, levelMultiplier, tableBytes, isDynamic, baseLevelBytes, false, false);
-  }
-
-  /// A policy that picks tables round-robin or by the least overlap.
-  public LeveledPolicy(
-      int levelZeroTrigger, long baseLevelBytes, double levelMultiplier, long tableBytes, boolean isDynamic,
-      long levelZeroBytes, boolean countsLevelZero, boolean isRoundRobin) {
-    this(levelZeroTrigger, baseLevelBytes, levelMultiplier, tableBytes, isDynamic, levelZeroBytes, countsLevelZero,
-        isRoundRobin ? TablePick.ROUND_ROBIN : TablePick.LEAST_OVERLAP);
-  }
-
   /// Whether tables are picked in key order.
   public boolean isRoundRobin() {
     return tablePick == TablePick.ROUND_ROBIN;

@@ -62,11 +62,6 @@ final class BPlusTree implements RecordIndex {
   }
 
   @Override
-  public boolean takesConcurrentAdds() {
-    return false;
-  }
-
-  @Override
   public int linkBytes(long sequence) {
     return 0;
   }

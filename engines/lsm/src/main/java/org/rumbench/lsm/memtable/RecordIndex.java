@@ -6,8 +6,8 @@ import org.rumbench.lsm.record.RecordSource;
 /// The order over the records of an arena: key, version descending, sequence descending. Readers take no locks and may
 /// run concurrently with writers; a record can be found when [#add] returns, or earlier.
 sealed interface RecordIndex permits SkipList, UnrolledSkipList, BPlusTree {
-  /// Adds a record to the order; it is in the arena already, with the bytes of [#linkBytes] before it. How many writers
-  /// may do so at once is given by [#takesConcurrentAdds].
+  /// Adds a record to the order; it is in the arena already, with the bytes of [#linkBytes] before it. Only
+  /// [SkipList] takes several writers at once.
   void add(int record, DirectBuffer key, int keyOffset, int keyLength, long prefix, long version, long sequence);
 
   /// Number of bytes the index needs before the record with this sequence.
@@ -24,7 +24,4 @@ sealed interface RecordIndex permits SkipList, UnrolledSkipList, BPlusTree {
 
   /// Upper bound of the arena bytes that `recordCount` more encoded records of `lengthBytes` take.
   long roomFor(long lengthBytes, int recordCount);
-
-  /// Whether [#add] may be called from several threads at once; otherwise one at a time.
-  boolean takesConcurrentAdds();
 }

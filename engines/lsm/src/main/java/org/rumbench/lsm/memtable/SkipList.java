@@ -51,11 +51,6 @@ final class SkipList implements RecordIndex {
     return bound(lengthBytes, recordCount);
   }
 
-  @Override
-  public boolean takesConcurrentAdds() {
-    return true;
-  }
-
   private int heightOf(long sequence) {
     int height = 1;
     for (long bits = Entropy.mix(seed ^ sequence); height < MAX_HEIGHT && (bits & 3) == 0; bits >>>= 2) {

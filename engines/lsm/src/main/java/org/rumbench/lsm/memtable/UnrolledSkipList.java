@@ -57,11 +57,6 @@ final class UnrolledSkipList implements RecordIndex {
   }
 
   @Override
-  public boolean takesConcurrentAdds() {
-    return false;
-  }
-
-  @Override
   public int linkBytes(long sequence) {
     return 0;
   }

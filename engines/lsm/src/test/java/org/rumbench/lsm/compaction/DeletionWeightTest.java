@@ -16,7 +16,8 @@ import org.rumbench.lsm.compaction.CompactionDecision.Kind;
 
 /// What deletions change in the decisions of the policies that weigh them.
 class DeletionWeightTest {
-  private static final LeveledPolicy LEVELED = new LeveledPolicy(4, 10_000, 10, 5_000, true);
+  private static final LeveledPolicy LEVELED = new LeveledPolicy(
+      4, 10_000, 10, 5_000, true, 10_000, false, TablePick.LEAST_OVERLAP);
   private static final UniversalPolicy UNIVERSAL = new UniversalPolicy(2, 4, 0.01, 2, 2, 100, 2, 1_000);
 
   /// `records` records of one byte each, all of them deletions.

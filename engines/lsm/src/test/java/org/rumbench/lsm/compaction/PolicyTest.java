@@ -32,8 +32,10 @@ class PolicyTest {
   private static final SizeBuckets BUCKETS = new SizeBuckets(4, 32, 0.5, 1.5, 50);
   private static final SizeTieredPolicy CASSANDRA = new SizeTieredPolicy(BUCKETS, 0.2, false, 1);
   private static final SizeTieredPolicy CURED = new SizeTieredPolicy(BUCKETS, 0.2, true, 1);
-  private static final LeveledPolicy STATIC = new LeveledPolicy(4, 100, 4, 50, false);
-  private static final LeveledPolicy DYNAMIC = new LeveledPolicy(4, 100, 10, 50, true);
+  private static final LeveledPolicy STATIC = new LeveledPolicy(
+      4, 100, 4, 50, false, 100, false, TablePick.LEAST_OVERLAP);
+  private static final LeveledPolicy DYNAMIC = new LeveledPolicy(
+      4, 100, 10, 50, true, 100, false, TablePick.LEAST_OVERLAP);
   private static final UniversalPolicy UNIVERSAL = new UniversalPolicy(4, 4, 0.01, 2, 2, 100, 2, 1_000);
   private static final LazyLeveledPolicy LAZY = new LazyLeveledPolicy(3, 10, 50);
   private static final TimeWindowPolicy WINDOWS = new TimeWindowPolicy(1_000, BUCKETS);
@@ -162,7 +164,7 @@ class PolicyTest {
 
   @Test
   void roundRobinContinuesAfterTheNewestTableBelowAndWrapsAround() {
-    LeveledPolicy policy = new LeveledPolicy(4, 100, 10, 50, false, 100, false, true);
+    LeveledPolicy policy = new LeveledPolicy(4, 100, 10, 50, false, 100, false, TablePick.ROUND_ROBIN);
     List<TableSummary> first = List.of(table(1, 1, 60, "a", "c"), table(2, 1, 60, "d", "f"), table(3, 3, 10, "a", "z"));
     List<TableSummary> tables = new ArrayList<>(first);
     tables.addAll(List.of(table(5, 2, 10, "a", "b"), table(4, 2, 90, "d", "e")));
@@ -200,7 +202,7 @@ class PolicyTest {
 
   @Test
   void leveledMovesLevelZeroOnlyIfItsTablesOverlapNothing() {
-    LeveledPolicy policy = new LeveledPolicy(2, 1_000, 10, 100, false);
+    LeveledPolicy policy = new LeveledPolicy(2, 1_000, 10, 100, false, 1_000, false, TablePick.LEAST_OVERLAP);
     TableSummary older = table(2, 0, 60, "a", "c");
     TableSummary newer = table(3, 0, 60, "g", "k");
     assertThat(policy.pick(shape(older, newer)).orElseThrow().kind()).isEqualTo(Kind.MOVE);
@@ -258,7 +260,7 @@ class PolicyTest {
     assertThat(STATIC.debtBytes(shape(sized(50, 49)))).isZero();
     assertThat(numbers(STATIC.pick(shape(sized(50, 50))))).containsExactly(1L, 2L);
     assertThat(STATIC.debtBytes(shape(sized(50, 50)))).isPositive();
-    LeveledPolicy likeCassandra = new LeveledPolicy(32, 500, 10, 50, false, 50, false, true);
+    LeveledPolicy likeCassandra = new LeveledPolicy(32, 500, 10, 50, false, 50, false, TablePick.ROUND_ROBIN);
     assertThat(likeCassandra.pick(shape(sized(30)))).isEmpty();
     assertThat(numbers(likeCassandra.pick(shape(sized(30, 30))))).containsExactly(1L, 2L);
   }
@@ -281,7 +283,7 @@ class PolicyTest {
     tables.add(table(9, 1, 80, "a", "z"));
     assertThat(STATIC.pick(shape(tables))).isEmpty();
     assertThat(STATIC.debtBytes(shape(tables))).isZero();
-    LeveledPolicy counting = new LeveledPolicy(4, 100, 4, 50, false, 100, true, false);
+    LeveledPolicy counting = new LeveledPolicy(4, 100, 4, 50, false, 100, true, TablePick.LEAST_OVERLAP);
     assertThat(counting.pick(shape(tables)).orElseThrow().fromLevel()).isEqualTo(1);
     assertThat(counting.debtBytes(shape(tables))).isPositive();
     assertThat(counting.pick(shape(tables.subList(1, 4)))).as("100 with what rests").isPresent();

@@ -9,6 +9,7 @@ import org.rumbench.engine.DataProfile;
 import org.rumbench.engine.cost.Popularity;
 import org.rumbench.engine.cost.Traffic;
 import org.rumbench.lsm.compaction.LeveledPolicy;
+import org.rumbench.lsm.compaction.TablePick;
 
 /// The closed form that `advise` uses follows the policy, which the simulation runs.
 final class LeveledModelTest {
@@ -19,7 +20,9 @@ final class LeveledModelTest {
   @CsvSource({"800, 4, 10", "2000, 4, 10", "4500, 4, 10", "4500, 4, 4", "2000, 2, 10", "2000, 16, 10"})
   void agreesWithTheSimulation(long keys, long baseTables, double multiplier) {
     TreeLoad load = new TreeLoad(keys, ENTRY_BYTES, 0, 96, 0.01);
-    LeveledPolicy policy = new LeveledPolicy(4, baseTables * TABLE_BYTES, multiplier, TABLE_BYTES, true);
+    LeveledPolicy policy = new LeveledPolicy(
+        4, baseTables * TABLE_BYTES, multiplier, TABLE_BYTES, true, baseTables * TABLE_BYTES, false,
+        TablePick.LEAST_OVERLAP);
     PolicySimulation simulation = new PolicySimulation(policy, load);
     var _ = simulation.load();
     var _ = simulation.overwrite(keys);

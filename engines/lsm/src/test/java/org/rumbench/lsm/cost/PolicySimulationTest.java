@@ -14,6 +14,7 @@ import org.rumbench.lsm.compaction.LazyLeveledPolicy;
 import org.rumbench.lsm.compaction.LeveledPolicy;
 import org.rumbench.lsm.compaction.SizeBuckets;
 import org.rumbench.lsm.compaction.SizeTieredPolicy;
+import org.rumbench.lsm.compaction.TablePick;
 
 /// Trees of 64 memtables of live data, overwritten three times.
 final class PolicySimulationTest {
@@ -50,7 +51,9 @@ final class PolicySimulationTest {
   @ValueSource(ints = {2, 3, 4, 6, 8, 10})
   void leveledCostsWhatTheLadderExpects(int sizeRatio) {
     PolicyCost cost =
-        overwritten(new LeveledPolicy(1, MEMTABLE_BYTES * sizeRatio, sizeRatio, MEMTABLE_BYTES, true));
+        overwritten(new LeveledPolicy(
+            1, MEMTABLE_BYTES * sizeRatio, sizeRatio, MEMTABLE_BYTES, true, MEMTABLE_BYTES * sizeRatio, false,
+            TablePick.LEAST_OVERLAP));
     compare("leveled", sizeRatio, cost, fluid(sizeRatio).leveling().eagerWriteAmplification(), 25);
     assertThat(cost.settledSpace()).isBetween(1.0, 1.3 + 1 / (sizeRatio - 1.0));
   }

@@ -155,7 +155,6 @@ class ConcurrentAddsTest {
     for (int round = 0; round < ROUNDS; round++) {
       Memtable memtable =
           new Memtable(MemtableKind.SKIPLIST, new ArenaPool(4 << 20, 1), 0, new RandomStream(SEED + round));
-      assertThat(memtable.takesConcurrentAdds()).isTrue();
       new Crew(memtable, 2 + round % 3).run(1, SEED + round);
     }
   }

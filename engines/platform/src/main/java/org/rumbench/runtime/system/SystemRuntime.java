@@ -84,10 +84,6 @@ public final class SystemRuntime implements AutoCloseable {
     return sliceBytes;
   }
 
-  WorkerPool pool() {
-    return pool;
-  }
-
   WorkerPool poolFor(Priority priority) {
     return priority == Priority.FLUSH && flushPool.threadCount() > 0 ? flushPool : pool;
   }

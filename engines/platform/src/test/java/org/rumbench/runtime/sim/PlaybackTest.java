@@ -23,17 +23,17 @@ class PlaybackTest {
 
   @ParameterizedTest
   @CsvSource({"true", "false"})
-  void assistWaitsForTheRunningSliceAndAJobEndsAfterItsCost(boolean isCharged) {
+  void joiningWaitsForTheRunningSliceAndAJobEndsAfterItsCost(boolean isCharged) {
     runtime.enableTimedSlices();
     JobHandle job = twoSlices(isCharged ? () -> runtime.charge(10 * MILLI) : () -> block(10));
     job.completion().onDone(failure -> note("done"));
     node.schedule(MILLI, () -> {
-      assertThat(node.assist(job)).isFalse();
-      note("assisted");
+      assertThat(node.runOrJoin(job)).isFalse();
+      note("joined");
     });
     runtime.runUntilIdle();
 
-    assertThat(log).containsExactlyInAnyOrder("slice 0", "assisted 10", "slice 10", "done 20");
+    assertThat(log).containsExactlyInAnyOrder("slice 0", "joined 10", "slice 10", "done 20");
   }
 
   @Test

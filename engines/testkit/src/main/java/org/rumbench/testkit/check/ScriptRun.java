@@ -14,8 +14,6 @@ import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.Snapshot;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.runtime.RandomStream;
-import org.rumbench.runtime.sim.SimRuntime;
-import org.rumbench.testkit.Design;
 import org.rumbench.testkit.Violation;
 import org.rumbench.testkit.model.History;
 import org.rumbench.testkit.model.Model;
@@ -45,11 +43,6 @@ public final class ScriptRun {
   private long passedKeys;
 
   private record OpenedCursor(Cursor cursor, Model model, long nowMillis, boolean isEntries) {}
-
-  /// A run of `script` on a new in-memory disk.
-  public ScriptRun(Design design, Script script) {
-    this(script, new TestStore(design.with(script.options()), new SimRuntime(script.seed())));
-  }
 
   /// A run of `script` on `store`, which is not open and whose disk is empty.
   public ScriptRun(Script script, TestStore store) {

@@ -10,8 +10,6 @@ package org.rumbench.workload.generator;
 /// A [#growing] one also draws the records that the stream has inserted. They take the ranks after the range, in the
 /// order of their inserts, so that growth leaves the popular records popular.
 public final class ExactZipfian extends SeededNumber {
-  private static final long FIXED = -1;
-
   private final StreamCursor cursor;
   private final double exponent;
   private final long first;
@@ -23,17 +21,9 @@ public final class ExactZipfian extends SeededNumber {
   private long ranks;
   private double hIntegralOfRanks;
 
-  /// Draws from `first..last`, both included; `exponent` is not negative.
-  public ExactZipfian(StreamCursor cursor, long first, long last, double exponent) {
-    this(cursor, first, last, FIXED, exponent);
-  }
-
-  /// Draws from `first..last`, and from as many numbers from `firstInserted` on as the cursor has inserts before it.
-  public static ExactZipfian growing(StreamCursor cursor, long first, long last, long firstInserted, double exponent) {
-    return new ExactZipfian(cursor, first, last, firstInserted, exponent);
-  }
-
-  private ExactZipfian(StreamCursor cursor, long first, long last, long firstInserted, double exponent) {
+  /// Draws from `first..last`, both included, and from as many numbers from `firstInserted` on as the cursor has
+  /// inserts before it. `exponent` is not negative.
+  public ExactZipfian(StreamCursor cursor, long first, long last, long firstInserted, double exponent) {
     if (first > last) {
       throw new IllegalArgumentException("empty range " + first + ".." + last);
     }
@@ -56,7 +46,7 @@ public final class ExactZipfian extends SeededNumber {
 
   /// A rank, 0 the most popular.
   public long nextRank() {
-    long present = firstInserted == FIXED ? count : count + cursor.insertsBefore();
+    long present = count + cursor.insertsBefore();
     if (present != ranks) {
       ranks = present;
       hIntegralOfRanks = hIntegral(ranks + 0.5);

@@ -135,7 +135,7 @@ class SeededGeneratorsTest {
   /// Within half a percent of the law, where YCSB's `zipfian` is off by half.
   @Test
   void exactZipfianFollowsTheLaw() {
-    int[] own = popularity(each(new ExactZipfian(cursor, 0, ITEMS - 1, 0.99)), ITEMS);
+    int[] own = popularity(each(new ExactZipfian(cursor, 0, ITEMS - 1, ITEMS, 0.99)), ITEMS);
     int[] compatible = popularity(each(new SeededScrambledZipfian(cursor, 0, ITEMS - 1)), ITEMS);
     for (int top : new int[] {1, 10, 100, 1_000}) {
       assertThat(massOfTop(own, top)).as("top %d", top).isCloseTo(lawOfTop(ITEMS, top), within(0.006));
@@ -148,7 +148,7 @@ class SeededGeneratorsTest {
   @ValueSource(doubles = {0, 0.5, 0.99, 1, 1.2, 2})
   void exactZipfianRanksAreDrawnAsTheLawSays(double exponent) {
     for (long items : List.of(5L, 1_000L, 1_000_000_000L)) {
-      ExactZipfian generator = new ExactZipfian(cursor, 0, items - 1, exponent);
+      ExactZipfian generator = new ExactZipfian(cursor, 0, items - 1, items, exponent);
       int[] byOctave = new int[Integer.SIZE];
       for (int i = 0; i < DRAWS; i++) {
         cursor.moveTo(i, 0, 0);
@@ -173,7 +173,7 @@ class SeededGeneratorsTest {
   @Test
   void exactZipfianScattersRanksWithoutCollision() {
     for (int items : new int[] {1, 2, 3, 5, 16, 17, 1_000, 4_097}) {
-      ExactZipfian generator = new ExactZipfian(cursor, 100, 100L + items - 1, 0.99);
+      ExactZipfian generator = new ExactZipfian(cursor, 100, 100L + items - 1, 100L + items, 0.99);
       long[] places = IntStream.range(0, items).mapToLong(generator::scatter).sorted().toArray();
       assertThat(places).containsExactly(IntStream.range(0, items).asLongStream().toArray());
     }

@@ -197,11 +197,6 @@ public final class EmbeddedCluster implements AutoCloseable {
     return tracker.layout().withAddresses(addresses());
   }
 
-  /// Whether a membership change is in progress or waiting.
-  public boolean isChanging() {
-    return tracker.isChanging();
-  }
-
   /// The id that the next node gets.
   public int idBound() {
     return slots.size();

@@ -19,9 +19,4 @@ public record StressReport(
     long closes, List<String> violations) {
   /// So many violations are kept; the run ends at the first.
   public static final int MAX_VIOLATIONS = 20;
-
-  /// Whether nothing was wrong.
-  public boolean isClean() {
-    return violations.isEmpty();
-  }
 }
