@@ -39,15 +39,13 @@ points:
   limited: {settings: {ladder.backgroundShare: 0.4}}
   # These vary one assumption about the volume each, without a rate limit.
   reads-first: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.order: reads-first}}
-  short-queue: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.totalWriteBackDepth: 2}}
-  linux-queue: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.totalWriteBackDepth: 4}}
-  long-queue: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.totalWriteBackDepth: 0}}
+  depth-12: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.totalWriteBackDepth: 12}}
+  depth-48: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.totalWriteBackDepth: 48}}
   short-burst: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.burstMillis: 31}}
 labels:
   limited: rate-limited
   reads-first: reads served first
-  short-queue: 2 writes in flight
-  linux-queue: 4 writes in flight
-  long-queue: unbounded write-back
+  depth-12: 12 writes in flight
+  depth-48: 48 writes in flight
   short-burst: a burst of 31 ms
 figures: [ladder.disk-load, read-p99, read-p999, write-p99]

@@ -3,6 +3,7 @@ package org.rumbench.harness.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,32 +54,44 @@ class DiskLibraryTest {
     assertThat(reader.start().getInputStream()).hasContent("8192");
   }
 
-  /// The program writes 16 requests to each of two files, and prints the bytes in flight. No request ends in an hour.
+  /// The program writes 2 MiB to each of two files. It prints the requests that were issued when the last write
+  /// returned, and how many times their latency of 20 ms had passed by then.
   @ParameterizedTest
-  @CsvSource({"0, 32", "5, 5"})
+  @CsvSource({"0, 0", "6, 5", "2, 15"})
   @Tag("deep")
   @EnabledIf("hasCompiler")
-  void itBoundsTheWriteBackOfAllFilesTogether(int totalDepth, int requests, @TempDir Path directory) throws Exception {
+  void aWriterWaitsUntilItsRequestsOf128KiBHaveSlots(int totalDepth, int minLatencies, @TempDir Path directory)
+      throws Exception {
     Path source = Files.writeString(directory.resolve("writer.c"), """
         #include <fcntl.h>
         #include <stdio.h>
+        #include <time.h>
         #include <unistd.h>
         long rumbench_disk_counter(int disk, int counter) __attribute__((weak));
+        static long nanos(void) {
+          struct timespec time;
+          clock_gettime(CLOCK_MONOTONIC, &time);
+          return time.tv_sec * 1000000000 + time.tv_nsec;
+        }
         int main(int count, char **arguments) {
-          static char bytes[16 << 18];
+          static char bytes[2 << 20];
+          long start = nanos();
           for (int i = 1; i < count; i++) {
             if (write(open(arguments[i], O_CREAT | O_WRONLY, 0600), bytes, sizeof bytes) < 0) return 1;
           }
-          printf("%%ld", rumbench_disk_counter(0, %d));
+          printf("%%ld\\n%%ld", rumbench_disk_counter(0, %d) / 1000000, (nanos() - start) / 20000000);
         }
-        """.formatted(EmulatedDisks.Counter.WRITTEN_BYTES.ordinal()));
+        """.formatted(EmulatedDisks.Counter.IOPS_NANOS.ordinal()));
     ProcessBuilder writer =
         new ProcessBuilder(compiled(source), directory.resolve("a").toString(), directory.resolve("b").toString());
-    DeviceModel slow = new DeviceModel(DeviceModel.Cost.LINEAR, 50, 50, 1000, 1000, 0, 0);
-    HostModel host = new HostModel(slow, false, 1 << 30, true, 128 << 10, 4096, 0.5, 4, 0, totalDepth);
+    DeviceModel device = new DeviceModel(
+        DeviceModel.GP3.cost(), 1 << 30, 1 << 30, 1000, 1000, 0, 20_000_000, 0, DeviceModel.GP3.burstNanos());
+    HostModel host = new HostModel(device, false, 1 << 30, true, 128 << 10, 4096, 0.5, 4, 0, totalDepth);
     DiskLibrary.preload(writer, host, 1, List.of(directory));
 
-    assertThat(writer.start().getInputStream()).hasContent(Integer.toString(requests << 18));
+    List<String> printed = writer.start().inputReader(StandardCharsets.UTF_8).readAllLines();
+    assertThat(printed.getFirst()).as("requests").isEqualTo("32");
+    assertThat(Integer.parseInt(printed.getLast())).as("latencies").isGreaterThanOrEqualTo(minLatencies);
   }
 
   private static String compiled(Path source) throws Exception {

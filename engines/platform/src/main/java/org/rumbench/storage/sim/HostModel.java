@@ -30,6 +30,13 @@ public record HostModel(
         cpuNanosPerByte, 0);
   }
 
+  /// The most pages of a write-back request. With direct reads, the writer starts one for every `writeBackBytes`.
+  int writeBackRequestPages() {
+    return isDirectReads
+        ? (int) Math.min(Device.MAX_REQUEST_PAGES, writeBackBytes / Device.PAGE_BYTES)
+        : Device.MAX_REQUEST_PAGES;
+  }
+
   /// A machine with default write-back and CPU.
   public static HostModel of(DeviceModel device, long cacheBytes) {
     return new HostModel(device, false, cacheBytes, false, 256 << 10, 2, 0.5, 4, 1);

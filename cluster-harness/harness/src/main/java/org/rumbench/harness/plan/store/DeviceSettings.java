@@ -49,8 +49,8 @@ public final class DeviceSettings {
       .within(0, 3_600_000).onlyIf(DeviceSettings::isCloud, "device is not cloud");
 
   private static final String FILE_DEPTH = "device.writeBackDepth";
-  /// An assumed bound. Linux's throttle (`block/blk-wbt.c`) starts at 4 for asynchronous write-back beside reads.
-  private static final int ASSUMED_DEPTH = 16;
+  /// Linux's throttle (`block/blk-wbt.c`) levels off at 3/16 of a device's queue, which has 31 requests on EBS.
+  private static final int ASSUMED_DEPTH = 6;
   /// The bound on write-back for all files of a device.
   public static final Key<Long> TOTAL_DEPTH = count("device.totalWriteBackDepth", 0,
       "write-back requests in flight per device; 0: no bound; with direct reads " + ASSUMED_DEPTH + " unless it or "
@@ -60,7 +60,7 @@ public final class DeviceSettings {
   private static final Set<String> CALIBRATED = Set.of("device.readBytesPerSecond", "device.writeBytesPerSecond",
       "device.readIops", "device.writeIops", "device.latencyMicros", "device.syncMicros");
 
-  /// That storage starts write-back after every 128 KiB, and waits for none.
+  /// That storage starts write-back after every 128 KiB, and only the device bounds its requests.
   private static final Map<String, String> WRITE_BACK_OF_DIRECT_READS =
       Map.of("device.writeBackBytes", "131072", FILE_DEPTH, "4096");
 
@@ -82,7 +82,8 @@ public final class DeviceSettings {
           .within(0, 1_000_000),
       decimal("device.syncMicros", "0", "time of an fsync after write-back" + PRESET).within(0, 1_000_000),
       count("device.writeBackBytes", 262144,
-          "dirty bytes of a file at which its write-back starts; with direct reads 131072 unless set")
+          "dirty bytes of a file at which its write-back starts; with direct reads also the limit of a request, "
+              + "and 131072 unless set")
           .within(4096, 1 << 30),
       count(FILE_DEPTH, 2,
           "write-back requests, of up to 256 KiB each, in flight per file; with direct reads 4096 unless set")
