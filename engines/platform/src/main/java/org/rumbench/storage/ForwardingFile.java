@@ -1,5 +1,6 @@
 package org.rumbench.storage;
 
+import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.rumbench.runtime.Completion;
@@ -33,6 +34,11 @@ public abstract class ForwardingFile implements StorageFile {
   public void read(
       long offsetBytes, MutableDirectBuffer target, int targetOffset, int lengthBytes, IoPurpose purpose) {
     file.read(offsetBytes, target, targetOffset, lengthBytes, purpose);
+  }
+
+  @Override
+  public void readConcurrently(int count, IntConsumer read, IoPurpose purpose) {
+    file.readConcurrently(count, read, purpose);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.rumbench.storage;
 
+import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.rumbench.runtime.Completion;
@@ -23,6 +24,21 @@ public interface StorageFile {
   /// Copies exactly `lengthBytes` at `offsetBytes` into `target`. Reading beyond the logical end is a
   /// [CorruptionException]: a pointer or length must be wrong.
   void read(long offsetBytes, MutableDirectBuffer target, int targetOffset, int lengthBytes, IoPurpose purpose);
+
+  /// As [#read] if a cache of this process has all the bytes. Otherwise it returns false without any I/O, and the range
+  /// of `target` is undefined.
+  default boolean readIfCached(long offsetBytes, MutableDirectBuffer target, int targetOffset, int lengthBytes) {
+    return false;
+  }
+
+  /// Calls `read` with each number below `count`, concurrently as far as the medium can, and returns when all calls
+  /// have ended. Each makes one [#read] for `purpose`, of any file of this storage, and may run on another thread. If a
+  /// call throws, so does this one, and others may be left out.
+  default void readConcurrently(int count, IntConsumer read, IoPurpose purpose) {
+    for (int i = 0; i < count; i++) {
+      read.accept(i);
+    }
+  }
 
   /// Reserves space for `lengthBytes` in total, so that a sync needs no allocation. The reserved part is not part of
   /// the logical length; a reader after a crash may see it as zeros and finds the end by framing.
@@ -50,7 +66,7 @@ public interface StorageFile {
   /// counted, and damage is reported, only when the read is made. Where nothing is cached (direct I/O) it does nothing.
   void adviseWillNeed(long offsetBytes, long lengthBytes);
 
-  /// Whether reads bypass the page cache, so that only longer reads can read ahead.
+  /// Whether reads bypass the page cache, so that only longer or concurrent reads can read ahead.
   default boolean hasDirectReads() {
     return false;
   }

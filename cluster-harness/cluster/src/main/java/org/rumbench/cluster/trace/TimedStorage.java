@@ -2,6 +2,7 @@ package org.rumbench.cluster.trace;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ import org.rumbench.storage.StorageFile;
 
 /// Times the file calls of one node's engine: for the timeline of a traced request, and for the [FileCallLog].
 final class TimedStorage extends ForwardingStorage {
+  /// Bound during the reads of a batch. Timed one by one, those on other threads would pass for background work.
+  private static final ScopedValue<Boolean> IN_BATCH = ScopedValue.newInstance();
+
   private final Tracer tracer;
   private final int node;
   /// Of the files that were created here and still have a name.
@@ -93,7 +97,7 @@ final class TimedStorage extends ForwardingStorage {
 
   /// Begins a blocking call, and returns what ends it.
   private Runnable begin(Kind kind, String name, @Nullable IoPurpose purpose) {
-    if (!tracer.isEnabled()) {
+    if (!tracer.isEnabled() || IN_BATCH.isBound()) {
       return () -> {};
     }
     ThreadTimeline caller = tracer.computingCaller();
@@ -123,6 +127,17 @@ final class TimedStorage extends ForwardingStorage {
       Runnable end = begin(Kind.READ, name(), purpose);
       try {
         file.read(offsetBytes, target, targetOffset, lengthBytes, purpose);
+      } finally {
+        end.run();
+      }
+    }
+
+    /// The batch is one call of its caller.
+    @Override
+    public void readConcurrently(int count, IntConsumer read, IoPurpose purpose) {
+      Runnable end = begin(Kind.READ, name(), purpose);
+      try {
+        file.readConcurrently(count, i -> ScopedValue.where(IN_BATCH, true).run(() -> read.accept(i)), purpose);
       } finally {
         end.run();
       }

@@ -9,8 +9,16 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.rumbench.runtime.Seeds;
+import org.rumbench.runtime.sim.SimRuntime;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.Storage;
+import org.rumbench.storage.StorageFile;
+import org.rumbench.storage.sim.MemoryMedium;
+import org.rumbench.storage.sim.SimulatedDisk;
+import org.rumbench.storage.sim.StorageTrace;
 
 class TracerTest {
   private long now;
@@ -33,6 +41,25 @@ class TracerTest {
 
     assertThat(parts()).isEqualTo(Map.of(
         LatencyCause.NETWORK, 10L + 20 + 101 + 30 + 40, LatencyCause.ENGINE_CPU, 1L, LatencyCause.STORAGE_READ, 500L));
+  }
+
+  @Test
+  void aBatchOfReadsIsOneStorageReadOfItsRequestAndNoBackgroundCall() {
+    MemoryMedium slow = new MemoryMedium(SimulatedDisk.free(), _ -> now += FileCallLog.MIN_NANOS, StorageTrace.NONE);
+    Storage storage = first.timed(slow.open(new SimRuntime(1).environment("node")));
+    StorageFile file = storage.create("log", IoPurpose.VALUE_LOG);
+    UnsafeBuffer bytes = new UnsafeBuffer(new byte[1]);
+    file.append(bytes, 0, 1);
+    long beginNanos = now;
+    TaskTrace task = first.beginTask();
+    task.enterEngine();
+    file.readConcurrently(3, _ -> file.read(0, bytes, 0, 1, IoPurpose.SCAN), IoPurpose.SCAN);
+    task.leaveEngine();
+
+    FileCall[] calls = Stream.generate(FileCall::new).limit(4).toArray(FileCall[]::new);
+    assertThat(tracer.calls.copyOverlapping(beginNanos, now, calls)).isOne();
+    assertThat(calls[0].isOfRequest).isTrue();
+    assertThat(calls[0].endNanos - calls[0].beginNanos).isEqualTo(3 * FileCallLog.MIN_NANOS);
   }
 
   private void quorumRequest(long id) {

@@ -62,6 +62,21 @@ class CachedStorageTest {
   }
 
   @Test
+  void readIfCachedNeedsEveryPageAndNeverReadsTheFile() {
+    StorageFile file = create("a", 7, 20_000);
+    UnsafeBuffer found = new UnsafeBuffer(new byte[5000]);
+    assertThat(file.readIfCached(0, found, 0, 100)).isFalse();
+    read(file, 0, 100);
+
+    assertThat(file.readIfCached(0, found, 0, 5000)).isFalse();
+    assertThat(file.readIfCached(1000, found, 4000, 1000)).isTrue();
+    assertThat(found.getByte(4999)).isEqualTo((byte) 7);
+    file.truncate(2000);
+    assertThat(file.readIfCached(1000, found, 0, 1000)).isFalse();
+    assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).readCalls()).isEqualTo(1);
+  }
+
+  @Test
   void aReadIsEitherAHitOrOneFileRead() {
     StorageFile file = create("a", 1, 20_000);
 

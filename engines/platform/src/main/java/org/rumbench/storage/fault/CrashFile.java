@@ -1,5 +1,6 @@
 package org.rumbench.storage.fault;
 
+import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -63,6 +64,11 @@ final class CrashFile implements StorageFile {
       throw new CorruptionException(name(), offsetBytes, lengthBytes + " bytes", "the end at " + lengthBytes());
     }
     source.read(offsetBytes, target, targetOffset, lengthBytes, purpose);
+  }
+
+  @Override
+  public void readConcurrently(int count, IntConsumer read, IoPurpose purpose) {
+    alive().readConcurrently(count, read, purpose);
   }
 
   @Override
