@@ -1,5 +1,6 @@
 package org.rumbench.wisckey;
 
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.lsm.core.LsmCursor;
@@ -15,11 +16,14 @@ import org.rumbench.storage.StorageException;
 /// caller skips a value. It holds at most the depth in rows and about [#MAX_AHEAD_BYTES] of rows and wanted values;
 /// closing releases all of it, while a fetch that has begun still ends in the page cache.
 ///
+/// Direct reads take no hints. There, the first value that is asked for and not yet in the [PrefetchBuffer] has the
+/// values of all rows ahead read into it, concurrently. A value over [#MAX_AHEAD_BYTES] is read alone.
+///
 /// After [#willRead] only the announced values are prefetched, and they alone count towards the depth.
 ///
-/// Source: Lu et al., FAST 2016, section 3.3.1. Differs from the paper: it gives hints to the storage instead of using
-/// 32 threads, so the device has as many requests as there are rows ahead, without the cost of a thread or a copy for
-/// each.
+/// Source: Lu et al., FAST 2016, section 3.3.1. Differs from the paper: through the page cache it gives hints
+/// instead of using 32 threads, which saves a thread and a copy for each value. With direct reads it waits for a whole
+/// batch, so that no read outlives a call.
 final class PrefetchingCursor extends ValueCursor {
   /// Bytes of rows and wanted values at which no further row is taken; the first one is always taken.
   static final int MAX_AHEAD_BYTES = 4 * 1024 * 1024;
@@ -29,9 +33,11 @@ final class PrefetchingCursor extends ValueCursor {
   private static final int ROWS_PER_ANNOUNCED_VALUE = 16;
 
   private final LsmCursor tree;
+  private final IoPurpose purpose;
   private final int depth;
   private final ReadAhead readAhead;
   private final ValuePointer wanted = new ValuePointer();
+  private @Nullable PrefetchBuffer buffer;
 
   /// A ring of rows: `ahead` of them starting at `first`, including the current one if it was taken ahead.
   private @Nullable AheadRow[] rows;
@@ -53,6 +59,7 @@ final class PrefetchingCursor extends ValueCursor {
   PrefetchingCursor(LsmCursor tree, SegmentSet segments, IoPurpose purpose, int depth) {
     super(tree, segments, purpose);
     this.tree = tree;
+    this.purpose = purpose;
     this.depth = depth;
     this.readAhead = new ReadAhead(segments, depth);
     this.rows = new AheadRow[depth];
@@ -117,6 +124,26 @@ final class PrefetchingCursor extends ValueCursor {
       }
     }
     readAhead.tell();
+  }
+
+  @Override
+  boolean copyPrefetched(ValueLogSegment segment, ValuePointer pointer, UnsafeBuffer target) {
+    boolean isWanted = isInRing && row(first).isAnnounced() && pointer.length() <= MAX_AHEAD_BYTES;
+    if (!isWanted || !segment.file().hasDirectReads()) {
+      return false;
+    }
+    if (buffer == null) {
+      buffer = new PrefetchBuffer(purpose);
+    }
+    if (!buffer.covers(pointer)) {
+      for (int i = 0; i < ahead; i++) {
+        if (decodeWanted(row((first + i) % rows.length)) && wanted.length() <= MAX_AHEAD_BYTES) {
+          readAhead.want(wanted);
+        }
+      }
+      readAhead.readInto(buffer);
+    }
+    return buffer.copy(pointer, target);
   }
 
   private boolean nextOfTree() {

@@ -1,6 +1,7 @@
 package org.rumbench.wisckey;
 
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.ReadOutcome;
@@ -16,7 +17,7 @@ abstract sealed class ValueCursor implements Cursor permits PointerCursor, Prefe
   private final LsmCursor tree;
   private final SegmentSet segments;
   private final IoPurpose purpose;
-  private final ValueReader reader = new ValueReader();
+  private final ValueReader reader = new ValueReader(this::copyPrefetched);
 
   /// The present row when it was taken ahead; null when it is the tree's own.
   private @Nullable AheadRow taken;
@@ -56,6 +57,11 @@ abstract sealed class ValueCursor implements Cursor permits PointerCursor, Prefe
 
   /// Goes to the next row, which is the tree's present one unless [#take] says another; false when there is none.
   abstract boolean advance();
+
+  /// See [ValueReader.Prefetched].
+  boolean copyPrefetched(ValueLogSegment segment, ValuePointer pointer, UnsafeBuffer target) {
+    return false;
+  }
 
   /// The next row is one that was taken ahead.
   final void take(AheadRow row) {

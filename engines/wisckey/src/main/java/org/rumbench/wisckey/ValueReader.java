@@ -14,12 +14,28 @@ import org.rumbench.storage.IoPurpose;
 /// Follows pointers into the value log: one read per value, checked against the pointer's checksum and the key before
 /// anything of it is given out. One owner; reusable, allocates nothing once its buffer has grown.
 final class ValueReader {
+  /// Records that were read ahead.
+  @FunctionalInterface
+  interface Prefetched {
+    /// Copies the record of `pointer`, unchecked, to the start of `target`; false if the caller must read it.
+    boolean copy(ValueLogSegment segment, ValuePointer pointer, UnsafeBuffer target);
+  }
+
+  private final Prefetched prefetched;
   private final Checksum checksum = new Checksum();
   private final RecordView view = new RecordView();
   private final ValuePointer pointer = new ValuePointer();
   private final ReadResult pointerResult =
       new ReadResult(new UnsafeBuffer(new byte[ValuePointerDescriptor.LENGTH]));
   private UnsafeBuffer own = new UnsafeBuffer(new byte[4 * 1024]);
+
+  ValueReader() {
+    this((_, _, _) -> false);
+  }
+
+  ValueReader(Prefetched prefetched) {
+    this.prefetched = prefetched;
+  }
 
   /// Takes the pointer that is the value of a record in the tree; bytes that are none are damage of the tree.
   ValuePointer decode(DirectBuffer value, int offset, int length) {
@@ -76,7 +92,9 @@ final class ValueReader {
     if (pointer.offset() + (long) length > segment.endBytes()) {
       throw damage(segment, "a record of " + length + " bytes", "the end of the segment at " + segment.endBytes());
     }
-    segment.file().read(pointer.offset(), target, 0, length, purpose);
+    if (!prefetched.copy(segment, pointer, target)) {
+      segment.file().read(pointer.offset(), target, 0, length, purpose);
+    }
     int sum = checksum.reset().update(target, 0, length).value();
     if (sum != pointer.checksum()) {
       throw damage(

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.MutableDirectBuffer;
+import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.ForwardingFile;
 import org.rumbench.storage.ForwardingStorage;
 import org.rumbench.storage.IoPurpose;
@@ -29,6 +30,8 @@ final class WatchedStorage extends ForwardingStorage {
   final List<Access> accesses = new ArrayList<>();
   /// Offset of the damaged byte by file.
   final Map<String, Long> damages = new TreeMap<>();
+  /// Whether a read of such a byte fails instead.
+  boolean areDamagesUnreadable;
 
   WatchedStorage(Storage storage) {
     super(storage);
@@ -69,6 +72,9 @@ final class WatchedStorage extends ForwardingStorage {
       accesses.add(new Access(false, name(), offsetBytes, lengthBytes, purpose));
       long damaged = damages.getOrDefault(name(), -1L) - offsetBytes;
       if (damaged >= 0 && damaged < lengthBytes) {
+        if (areDamagesUnreadable) {
+          throw new DeviceException("a bad sector", null);
+        }
         int index = targetOffset + (int) damaged;
         target.putByte(index, (byte) (target.getByte(index) ^ 0x10));
       }
