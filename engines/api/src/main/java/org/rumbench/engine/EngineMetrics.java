@@ -43,7 +43,7 @@ public record EngineMetrics(
   /// Resident bytes by part; what a design lacks is 0.
   ///
   /// @param memtableBytes     active and immutable memtables, allocated arenas
-  /// @param indexBytes        block indexes
+  /// @param indexBytes        block indexes, and the range tombstones of tables
   /// @param filterBytes       filters
   /// @param cacheBytes        block and value caches, as filled
   /// @param keyDirectoryBytes a hash design's key directory

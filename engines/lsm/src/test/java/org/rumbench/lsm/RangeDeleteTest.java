@@ -22,6 +22,7 @@ import org.rumbench.engine.Snapshot;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.lsm.log.RecordCommitLog;
 import org.rumbench.lsm.table.TableDescriptor;
+import org.rumbench.lsm.twocomponent.TwoComponentFactory;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.IoPurpose;
@@ -306,6 +307,26 @@ final class RangeDeleteTest {
     StorageFile file = store.storage().create("ballast", IoPurpose.HARNESS);
     file.append(new UnsafeBuffer(ballast), 0, ballast.length);
     file.release();
+  }
+
+  static Stream<EngineFactory> allTrees() {
+    return Stream.concat(designs(), Stream.of(new TwoComponentFactory()));
+  }
+
+  /// Without a purge version they all stay, and each takes over 200 bytes of heap.
+  @ParameterizedTest
+  @MethodSource("allTrees")
+  void rangeTombstonesCountAsMemory(EngineFactory factory) {
+    Design design = Design.miniature(factory).with(Map.of("memtableBytes", "64k"));
+    TestStore store = new TestStore(design, new SimRuntime(1)).open();
+    deleteRange(store, 0, 1);
+    long withOne = store.engine().metrics().memory().memtableBytes();
+    for (int record = 1; record <= 1_000; record++) {
+      deleteRange(store, record, record + 1);
+    }
+    assertThat(store.engine().metrics().memory().memtableBytes() - withOne).isBetween(200_000L, 300_000L);
+    settle(store);
+    assertThat(store.engine().metrics().memory().indexBytes()).isBetween(200_000L, 300_000L);
   }
 
   @Test

@@ -97,9 +97,9 @@ public final class LsmTree extends TreeEngine {
     List<EngineMetrics.Level> levels = tree.policy().tiers(shape).stream()
         .map(tier -> new EngineMetrics.Level(tier.name(), tier.tables(), tier.bytes()))
         .toList();
-    long indexBytes = 0;
-    long filterBytes = 0;
     try (TreeState<TableSet> state = tree.states().acquire()) {
+      long indexBytes = state.disk().rangeTombstones().memoryBytes();
+      long filterBytes = 0;
       for (TableRun run : state.disk().runs()) {
         for (Table table : run.tables()) {
           indexBytes += table.indexBytes();

@@ -61,7 +61,9 @@ final class TwoComponentEngine extends TreeEngine {
   public EngineMetrics metrics() {
     try (TreeState<DiskTree> state = tree.states().acquire()) {
       var level = new EngineMetrics.Level("C1", state.disk().subtrees().length, state.disk().fileBytes());
-      return metricsWith(List.of(level), 0, 0, state.immutableDataBytes());
+      long rangeBytes =
+          Stream.of(state.disk().subtrees()).mapToLong(subtree -> subtree.metadata().ranges().memoryBytes()).sum();
+      return metricsWith(List.of(level), rangeBytes, 0, state.immutableDataBytes());
     }
   }
 
