@@ -35,7 +35,7 @@ static int status_of(char *error) {
   rocksdb_free(error);
   if (strstr(message, "No space left")) return RUMBENCH_FULL;
   if (strstr(message, "Corruption")) return RUMBENCH_CORRUPT;
-  return strstr(message, "Invalid argument") == message ? RUMBENCH_INVALID : 1;
+  return strstr(message, "Invalid argument") == message ? RUMBENCH_INVALID : RUMBENCH_FAILED;
 }
 
 int rumbench_abi(void) { return RUMBENCH_ABI; }
@@ -214,8 +214,20 @@ static uint64_t count_of(const char *statistics, const char *name) {
   return count ? strtoull(count + strlen("COUNT : "), NULL, 10) : 0;
 }
 
+/* RocksDB counts the errors from which it has recovered too. It refuses writes only while one lasts. */
+static int background_status(engine *store) {
+  if (!property(store, "rocksdb.background-errors")) return RUMBENCH_OK;
+  char *error = NULL;
+  rocksdb_writebatch_t *empty = rocksdb_writebatch_create();
+  rocksdb_write(store->db, store->write, empty, &error);
+  rocksdb_writebatch_destroy(empty);
+  return status_of(error);
+}
+
 int rumbench_pending(void *opened) {
   engine *store = opened;
+  int status = background_status(store);
+  if (status != RUMBENCH_OK) return status;
   int is_due = property(store, "rocksdb.mem-table-flush-pending") || property(store, "rocksdb.compaction-pending");
   if (property(store, "rocksdb.num-running-flushes") || property(store, "rocksdb.num-running-compactions")) {
     store->idle_polls = 0;

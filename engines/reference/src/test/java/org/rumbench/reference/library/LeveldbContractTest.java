@@ -1,6 +1,7 @@
 package org.rumbench.reference.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.storage.DeviceException;
+import org.rumbench.storage.StorageFullException;
 import org.rumbench.testkit.OutsideEngineContract;
 import org.rumbench.testkit.script.Edit;
 import org.rumbench.testkit.store.TestStore;
@@ -58,6 +61,43 @@ class LeveldbContractTest extends OutsideEngineContract {
 
     assertThatThrownBy(() -> store.drive(store.engine().flush())).hasStackTraceContaining(".ldb");
     assertThatThrownBy(store::kill).hasMessageContaining(".ldb");
+  }
+
+  /// The same for a flush that LevelDB starts itself, which stays due.
+  @Test
+  void settlingSaysThatBackgroundWorkHasFailed(@TempDir Path directory) throws IOException {
+    TestStore store = new TestStore(design(), new RealMachine(directory)).open();
+    store.write(List.of(new Edit.Put("fills the memtable", 1, 100_000, 0)), Durability.BUFFERED, _ -> {});
+    for (int number = 1; number < 20; number++) {
+      Files.createDirectories(directory.resolve("own/%06d.ldb/occupied".formatted(number)));
+    }
+    store.write(List.of(new Edit.Put("starts the flush", 2, 100, 0)), Durability.BUFFERED, _ -> {});
+
+    assertThatThrownBy(() -> store.drive(store.engine().settle()))
+        .isInstanceOf(DeviceException.class).hasMessageContaining(".ldb");
+    assertThatThrownBy(store::kill).hasMessageContaining(".ldb");
+  }
+
+  @Test
+  void aNegativeResultOfPendingFailsSettlingAndClosingEvenIfWritesWork(@TempDir Path directory) {
+    TestStore store = openWithPending("full", "return fail(RUMBENCH_FULL, \"planted\");", directory);
+
+    assertThatThrownBy(() -> store.drive(store.engine().settle()))
+        .isInstanceOf(StorageFullException.class).hasMessageContaining("planted");
+    assertThatThrownBy(store::kill).isInstanceOf(StorageFullException.class).hasMessageContaining("planted");
+  }
+
+  @Test
+  void pendingMayReturnACount(@TempDir Path directory) {
+    TestStore store = openWithPending("counting", "static int jobs = 5; return jobs ? jobs-- : 0;", directory);
+
+    assertThatCode(() -> store.drive(store.engine().settle())).doesNotThrowAnyException();
+    store.close();
+  }
+
+  private TestStore openWithPending(String name, String statements, Path directory) {
+    Path library = LeveldbFactory.withPending(name, statements);
+    return new TestStore(design().with(Map.of("library", library.toString())), new RealMachine(directory)).open();
   }
 
   private static long count(List<String> lines, String text) {

@@ -18,6 +18,12 @@ public final class LeveldbFactory extends ExampleFactory {
     return build("hiding", "int rumbench_pending(", "int other_pending(");
   }
 
+  /// The example with other statements in `rumbench_pending`.
+  static Path withPending(String name, String statements) {
+    String head = "int rumbench_pending(void *opened) {";
+    return build(name, head, head + statements);
+  }
+
   private static Path build(String name, String text, String replacement) {
     assumeTrue(Files.exists(Path.of("/usr/include/leveldb/c.h")) && Files.exists(Path.of("/usr/bin/cc")),
         "needs cc and LevelDB");
