@@ -263,6 +263,7 @@ class MemtableTest {
           long bytes = Memtable.freshBytes(kind, batch.lengthBytes(), count);
           Memtable memtable = new Memtable(kind, new ArenaPool(16, 0), bytes, new RandomStream(SEED));
           assertThat(memtable.arenaBytes()).isEqualTo((int) bytes);
+          assertThat(memtable.hasRoom(batch.lengthBytes(), count)).as("%s has room for %d", kind, count).isTrue();
           Memtables.addAll(memtable, batch, 1);
           assertThat(memtable.recordCount()).isEqualTo(count);
           assertThat(bytes).isLessThanOrEqualTo(Memtable.mostBytes(batch.lengthBytes(), count));
