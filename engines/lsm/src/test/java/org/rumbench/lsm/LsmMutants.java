@@ -102,11 +102,12 @@ final class LsmMutants {
     leveled("model", 4,
         SourceMutant.of("ranges-cut-to-their-table", "a range deletion ends at the last key of its table",
                 KnownBug.RANGE_TRUNCATED)
-            .with(LSM + "merge/MergeRun.java", "RangeTombstones kept = retention.keeps(ownRanges);", """
+            .with(LSM + "merge/MergeRun.java", "retention.keeps(RangeTombstones.of(List.copyOf(ownRanges)));", """
+                retention.keeps(RangeTombstones.of(List.copyOf(ownRanges)));
                 KeyBytes end = hasKey ? KeyBytes.copyOf(lastKey.buffer(), 0, lastKey.length()) : null;
-                RangeTombstones kept =
+                kept =
                     RangeTombstones.of(
-                        retention.keeps(ownRanges).asList().stream()
+                        kept.asList().stream()
                             .map(one ->
                                 end == null || one.to().compareTo(end) < 0
                                     ? one
@@ -124,6 +125,15 @@ final class LsmMutants {
     leveled("ranges", 1,
         SourceMutant.of("covered-table-dropped-under-a-snapshot", "a covered table goes while a snapshot reads it")
             .with(LSM + "tree/CoveredTables.java", "snapshots.sequences()", "new long[0]"));
+    leveled("ranges", 1,
+        SourceMutant.of("cleared-of-later-ranges", "a table counts as clear of range deletions flushed after its merge")
+            .with(LSM + "tree/CompactionPlan.java", "tables.maxSequence()", "Long.MAX_VALUE"));
+    leveled("ranges", 2,
+        SourceMutant.of("cleared-under-a-snapshot", "a table counts as clear of what it keeps for a snapshot")
+            .with(LSM + "tree/CompactionPlan.java", "retention.appliedSequence()", "Long.MAX_VALUE"));
+    leveled("ranges", 1,
+        SourceMutant.of("superseded-under-a-snapshot", "a range deletion yields to one that a snapshot does not see")
+            .with(LSM + "merge/Retention.java", "snapshotAtOrAbove(one.sequence())", "Long.MAX_VALUE"));
   }
 
   private void snapshotsAndCursors() {

@@ -309,16 +309,76 @@ final class RangeDeleteTest {
     file.release();
   }
 
+  @ParameterizedTest
+  @MethodSource("allTrees")
+  void aRangeThatRepeatsKeepsOneTombstoneWithoutAPurgeVersion(EngineFactory factory) {
+    TestStore store = withLargeMemtables(factory);
+    for (int i = 0; i < 100; i++) {
+      deleteRange(store, 0, 10);
+    }
+    settle(store);
+    assertThat(store.engine().metrics().memory().indexBytes()).isBetween(200L, 500L);
+  }
+
+  /// Leaves 1,000 range tombstones that no policy would merge with the older tables, and deletes every other record.
+  private void deleteNarrowRanges(TestStore store) {
+    List<Edit> edits = new ArrayList<>();
+    for (int record = 0; record < RECORDS; record += 2) {
+      edits.add(new Edit.DeleteRange(key(record), key(record + 1), ++version));
+    }
+    store.write(edits, Durability.BUFFERED, failure -> {});
+    settle(store);
+  }
+
+  /// A store that is reopened does not know which of its tables are clear of them.
+  @ParameterizedTest
+  @MethodSource("designs")
+  void storedRangeTombstonesAreABacklogOnceTheyArePurgeable(EngineFactory factory) {
+    TestStore store = loaded(factory, Map.of());
+    deleteNarrowRanges(store);
+    store.close();
+    store.open();
+    long before = store.engine().metrics().memory().indexBytes();
+    assertThat(store.engine().metrics().debtBytes()).isZero();
+
+    store.purge(version);
+    assertThat(store.engine().metrics().debtBytes()).isPositive();
+    settle(store);
+    assertThat(store.engine().metrics().debtBytes()).isZero();
+    store.powerCut(new RandomStream(1));
+    assertThat(store.open().engine().metrics().memory().indexBytes()).isLessThan(before / 3);
+    assertThat(liveKeys(store)).hasSize(RECORDS / 2);
+  }
+
+  @Test
+  void aPurgeWithoutRoomLetsOtherCompactionsRun() {
+    TestStore store = open(new SizeTieredFactory(), Map.of(), 2 << 20);
+    put(store, 0, RECORDS);
+    store.drive(store.engine().compactAll());
+    deleteNarrowRanges(store);
+    fillDisk(store, 100 * 1024);
+    store.purge(version);
+    for (int record = RECORDS; record < RECORDS + 20; record++) {
+      put(store, record, record + 1);
+      settle(store);
+    }
+    assertThat(tableFiles(store)).hasSizeLessThan(10);
+    assertThat(store.engine().metrics().debtBytes()).as("of the purge").isPositive();
+  }
+
   static Stream<EngineFactory> allTrees() {
     return Stream.concat(designs(), Stream.of(new TwoComponentFactory()));
+  }
+
+  private static TestStore withLargeMemtables(EngineFactory factory) {
+    return new TestStore(Design.miniature(factory).with(Map.of("memtableBytes", "64k")), new SimRuntime(1)).open();
   }
 
   /// Without a purge version they all stay, and each takes over 200 bytes of heap.
   @ParameterizedTest
   @MethodSource("allTrees")
   void rangeTombstonesCountAsMemory(EngineFactory factory) {
-    Design design = Design.miniature(factory).with(Map.of("memtableBytes", "64k"));
-    TestStore store = new TestStore(design, new SimRuntime(1)).open();
+    TestStore store = withLargeMemtables(factory);
     deleteRange(store, 0, 1);
     long withOne = store.engine().metrics().memory().memtableBytes();
     for (int record = 1; record <= 1_000; record++) {

@@ -37,27 +37,17 @@ public record AgeingPolicy(CompactionPolicy policy, boolean dropsExpired, long p
     }
     return old(shape).filter(tables -> tables.stream().noneMatch(TableSummary::isBusy))
         .min(Comparator.comparingLong(tables -> tables.getFirst().newestMillis()))
-        .map(AgeingPolicy::inPlace);
+        .map(tables -> InPlace.rewrite(PERIODIC, tables));
   }
 
-  /// What is rewritten together: one table of a level, or a whole run of a tier, which would otherwise fall apart.
   private Stream<List<TableSummary>> old(TreeShape shape) {
     if (periodMillis == 0 || shape.earliestReadMillis() < periodMillis) {
       return Stream.empty();
     }
     long boundMillis = shape.earliestReadMillis() - periodMillis;
     return shape.runs().stream()
-        .flatMap(run -> run.number() == CompactionDecision.LEVEL_RUN
-            ? run.tables().stream().map(List::of)
-            : Stream.of(run.tables()))
+        .flatMap(InPlace::inputsOf)
         .filter(tables -> tables.stream().anyMatch(table -> table.newestMillis() <= boundMillis));
-  }
-
-  private static CompactionDecision inPlace(List<TableSummary> tables) {
-    int level = tables.getFirst().level();
-    return new CompactionDecision(
-        PERIODIC, CompactionDecision.Kind.MERGE, level, level, tables.getFirst().run() == CompactionDecision.LEVEL_RUN,
-        level, tables, List.of(), Long.MAX_VALUE, tables.stream().skip(1).map(TableSummary::smallest).toList());
   }
 
   @Override

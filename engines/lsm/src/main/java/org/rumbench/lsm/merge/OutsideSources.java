@@ -15,14 +15,14 @@ public interface OutsideSources {
         }
 
         @Override
-        public long minVersionIn(RangeTombstone range) {
-          return Long.MIN_VALUE;
+        public boolean mayBeHiddenBy(RangeTombstone range) {
+          return true;
         }
       };
 
   /// The lowest version in any source that may hold the key; [Long#MAX_VALUE] when none may.
   long minVersionOf(DirectBuffer key, int offset, int length);
 
-  /// The lowest version in any source that may hold a key of the range.
-  long minVersionIn(RangeTombstone range);
+  /// Whether any source may have a record that the range tombstone hides.
+  boolean mayBeHiddenBy(RangeTombstone range);
 }

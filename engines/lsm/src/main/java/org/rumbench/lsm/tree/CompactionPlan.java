@@ -21,7 +21,7 @@ import org.rumbench.lsm.table.Table;
 import org.rumbench.lsm.table.TableMetadata;
 import org.rumbench.storage.IoPurpose;
 
-/// Some tables are merged into others, as a policy or [CoveredTables] decided.
+/// Some tables are merged into others, as a policy, [CoveredTables] or [RangePurge] decided.
 final class CompactionPlan implements MergePlan {
   private static final int READ_AHEAD_BYTES = 256 * 1024;
 
@@ -33,6 +33,7 @@ final class CompactionPlan implements MergePlan {
   private @Nullable TableSet pinned;
   private long outputBytes;
   private boolean skipsRecords;
+  private long clearedSequence = Long.MIN_VALUE;
 
   /// `inputs` are the decision's tables in its order, marked busy by the caller.
   CompactionPlan(LsmParts tree, CompactionDecision decision, List<Table> inputs, KeyPredicate unwanted) {
@@ -121,6 +122,7 @@ final class CompactionPlan implements MergePlan {
         new Retention(
             tree.snapshots().sequences(), purgeVersion, tree.frame().versions().earliestReadMillis(),
             tables.rangeTombstones(), outside).freeingExpired(tree.options().periodicCompactionMillis() > 0);
+    clearedSequence = Math.min(tables.maxSequence(), retention.appliedSequence());
     return new MergeRun(
         new MergeWalk(walks), retention.without(decision.kind() == Kind.DROP ? KeyPredicate.ALL : unwanted), ownRanges,
         anchor, new OutputCuts(decision.outputTableBytes(), decision.grandparents(), decision.cuts()), newestMillis(),
@@ -159,6 +161,7 @@ final class CompactionPlan implements MergePlan {
 
   @Override
   public void install(List<Table> outputs) {
+    outputs.forEach(output -> output.markCleared(clearedSequence));
     List<Table> added = decision.kind() == Kind.MOVE ? inputs : outputs;
     tree.states().install(tables -> tables.with(inputs, decision.outputLevel(), outputRun(added), added), null, null);
     outputs.forEach(Table::release);

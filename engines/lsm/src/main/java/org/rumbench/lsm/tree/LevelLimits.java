@@ -9,7 +9,7 @@ import org.rumbench.lsm.core.WriteGate;
 ///
 /// A level stalls writes only while the policy owes a compaction: where none is due, as with tables of no similar size
 /// under size-tiered compaction, nothing would end the stall. The backlog does only while a compaction runs, for the
-/// same reason. [CoveredTables] do not count here: a large range delete must not stop writes.
+/// same reason. [CoveredTables] and [RangePurge] do not count here: a large range delete must not stop writes.
 ///
 /// @param tree       the tree that is judged
 /// @param background its compactions

@@ -106,7 +106,8 @@ public final class LsmTree extends TreeEngine {
           filterBytes += table.filterBytes();
         }
       }
-      long debtBytes = tree.policy().debtBytes(shape) + state.disk().covered().bytes(tree.snapshots());
+      long debtBytes = tree.policy().debtBytes(shape) + state.disk().covered().bytes(tree.snapshots())
+          + RangePurge.debtBytes(tree, state.disk(), shape.purgeableVersion());
       return metricsWith(levels, indexBytes, filterBytes, debtBytes + state.immutableDataBytes());
     }
   }

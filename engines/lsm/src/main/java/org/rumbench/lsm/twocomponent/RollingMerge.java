@@ -269,8 +269,8 @@ final class RollingMerge extends TreeMerge {
     }
 
     @Override
-    public long minVersionIn(RangeTombstone range) {
-      return minVersion;
+    public boolean mayBeHiddenBy(RangeTombstone range) {
+      return minVersion <= range.version();
     }
   }
 

@@ -10,7 +10,8 @@ import org.rumbench.runtime.RandomStream;
 ///
 /// Each round flushes a stretch of keys, and then deletes this or an earlier stretch. The delete may come in adjoining
 /// pieces, spare one key, begin at the first key, or have a version among those of its records. Snapshots open before
-/// and after it, and lives end before it is flushed and while its tables are freed.
+/// and after it, and lives end before it is flushed and while its tables are freed. Some rounds add so many narrow
+/// range deletes that a miniature tree rewrites tables to purge them.
 public final class RangeScript {
   /// The rounds of a script for the model check.
   public static final int MODEL_ROUNDS = 30;
@@ -18,6 +19,7 @@ public final class RangeScript {
   private static final int KEYS = 200;
   private static final int BATCH = 5;
   private static final int SNAPSHOTS = 2;
+  private static final int NARROW_RANGES = 80;
 
   /// The keys from `first` to before `end`.
   private record Stretch(int first, int end) {}
@@ -63,6 +65,9 @@ public final class RangeScript {
     maybe(3, new Operation.TakeSnapshot(slot));
     Stretch doomed = random.nextBoolean() ? filled : stretches.get(random.nextInt(stretches.size()));
     delete(doomed);
+    if (random.nextInt(4) == 0) {
+      deleteNarrowRanges();
+    }
     maybe(6, new Operation.TakeSnapshot((slot + 1) % SNAPSHOTS));
     if (random.nextInt(3) == 0) {
       write(List.of(new Edit.Put(key(within(doomed)), version(random.nextInt(20)), valueBytes(), 0)));
@@ -115,6 +120,17 @@ public final class RangeScript {
       }
       default -> deleteRange(stretch.first, stretch.end, 0);
     }
+  }
+
+  /// Most lie between two keys, so that records remain for later rounds.
+  private void deleteNarrowRanges() {
+    List<Edit> edits = new ArrayList<>();
+    for (int i = 0; i < NARROW_RANGES; i++) {
+      String from = key(random.nextInt(KEYS)) + (random.nextInt(6) == 0 ? "" : "/" + counter);
+      edits.add(new Edit.DeleteRange(from, from + "/", version(0)));
+    }
+    write(edits);
+    maybe(2, new Operation.Purge(counter * 1_000));
   }
 
   private void deleteRange(int first, int end, int lateness) {
