@@ -17,18 +17,20 @@ import org.rumbench.result.EventKind;
 
 /// Combines the begin and end events of engines into pieces of work. Any thread.
 ///
-/// If equal pieces overlap on one node, the first end is matched with the oldest begin. Their times may then be
-/// swapped, but not their number and sum.
+/// If equal pieces overlap on one node, their times may be swapped, but not their number and sum. The events of a stall
+/// come from different threads and in any order, so only its end is used.
 public final class EventLog {
   /// A piece of work; times are in nanoseconds on the engines' clock.
   public record Piece(
       EventKind kind, String node, long beginNanos, long endNanos, long readBytes, long writtenBytes,
       @Nullable Compaction compaction) {}
 
+  private record Begin(long atNanos, long inputBytes) {}
+
   private static final String MERGE = "merge";
 
   private final List<Piece> pieces = new ArrayList<>();
-  private final Map<String, Deque<Long>> begun = new TreeMap<>();
+  private final Map<String, Deque<Begin>> begun = new TreeMap<>();
   private final List<String> failures = new ArrayList<>();
   private final CompletableFuture<String> firstFailure = new CompletableFuture<>();
   private @Nullable EventSpill spill;
@@ -52,27 +54,29 @@ public final class EventLog {
 
   private synchronized void on(String node, EngineEvent event) {
     switch (event) {
-      case EngineEvent.FlushBegan began -> begin(EventKind.FLUSH, node, began.atNanos());
+      case EngineEvent.FlushBegan began -> begin(EventKind.FLUSH, node, began.atNanos(), began.inputBytes());
       case EngineEvent.FlushEnded ended ->
           end(EventKind.FLUSH, node, ended.atNanos(), ended.outputBytes(), null);
       case EngineEvent.CompactionBegan began ->
-          begun(EventKind.COMPACTION, began.fromLevel(), node).addLast(began.atNanos());
+          begun(EventKind.COMPACTION, began.fromLevel(), node)
+              .addLast(new Begin(began.atNanos(), began.inputBytes()));
       case EngineEvent.CompactionEnded ended ->
           end(EventKind.COMPACTION, node, ended.atNanos(), ended.outputBytes(),
               new Compaction(ended.action().name().toLowerCase(Locale.ROOT), ended.fromLevel(), ended.toLevel(),
                   ended.inputBytes(), ended.reason()));
-      case EngineEvent.MergeBegan began -> begin(EventKind.MERGE, node, began.atNanos());
+      case EngineEvent.MergeBegan began -> begin(EventKind.MERGE, node, began.atNanos(), began.inputBytes());
       case EngineEvent.MergeEnded ended ->
           end(EventKind.MERGE, node, ended.atNanos(), ended.outputBytes(),
               new Compaction(MERGE, null, null, ended.inputBytes(), ended.reason()));
-      case EngineEvent.CollectionBegan began -> begin(EventKind.COLLECTION, node, began.atNanos());
+      case EngineEvent.CollectionBegan began ->
+          begin(EventKind.COLLECTION, node, began.atNanos(), began.inputBytes());
       case EngineEvent.CollectionEnded ended ->
           end(EventKind.COLLECTION, node, ended.atNanos(), ended.rewrittenBytes(),
               new Compaction(MERGE, null, null, ended.inputBytes(), ended.reason()));
-      case EngineEvent.StallBegan began -> begin(EventKind.STALL, node, began.atNanos());
-      case EngineEvent.StallEnded ended -> end(EventKind.STALL, node, ended.atNanos(), 0, null);
-      case EngineEvent.ComponentChanged _ -> {
-        // Flushes and compactions are reported as such.
+      case EngineEvent.StallEnded ended ->
+          add(new Piece(EventKind.STALL, node, ended.atNanos() - ended.stalledNanos(), ended.atNanos(), 0, 0, null));
+      case EngineEvent.StallBegan _, EngineEvent.ComponentChanged _ -> {
+        // The ends of stalls, flushes and compactions report these.
       }
       case EngineEvent.Failed failed -> addFailure(node + ": " + failed.message());
     }
@@ -83,18 +87,34 @@ public final class EventLog {
     firstFailure.complete(reason);
   }
 
-  private void begin(EventKind kind, String node, long atNanos) {
-    begun(kind, null, node).addLast(atNanos);
+  private void begin(EventKind kind, String node, long atNanos, long inputBytes) {
+    begun(kind, null, node).addLast(new Begin(atNanos, inputBytes));
   }
 
-  private Deque<Long> begun(EventKind kind, @Nullable Integer fromLevel, String node) {
+  private Deque<Begin> begun(EventKind kind, @Nullable Integer fromLevel, String node) {
     return begun.computeIfAbsent(kind + " " + fromLevel + " " + node, key -> new ArrayDeque<>());
   }
 
   private void end(EventKind kind, String node, long atNanos, long writtenBytes, @Nullable Compaction compaction) {
-    Long beginNanos = begun(kind, compaction == null ? null : compaction.fromLevel(), node).pollFirst();
+    Deque<Begin> open = begun(kind, compaction == null ? null : compaction.fromLevel(), node);
+    Begin begin = kind == EventKind.COMPACTION && compaction != null
+        ? takeBegin(open, compaction.inputBytes())
+        : open.pollFirst();
+    long beginNanos = begin == null ? atNanos : begin.atNanos();
     long readBytes = compaction != null && compaction.action().equals(MERGE) ? compaction.inputBytes() : 0;
-    add(new Piece(kind, node, beginNanos == null ? atNanos : beginNanos, atNanos, readBytes, writtenBytes, compaction));
+    add(new Piece(kind, node, beginNanos, atNanos, readBytes, writtenBytes, compaction));
+  }
+
+  /// The newest begin with these inputs, or else the oldest of all. A compaction that found no room has left its begin,
+  /// and the engine goes on.
+  private static @Nullable Begin takeBegin(Deque<Begin> open, long inputBytes) {
+    for (Begin begin : open.reversed()) {
+      if (begin.inputBytes() == inputBytes) {
+        open.removeLastOccurrence(begin);
+        return begin;
+      }
+    }
+    return open.pollFirst();
   }
 
   private void add(Piece piece) {
