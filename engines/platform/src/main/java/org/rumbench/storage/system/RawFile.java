@@ -35,7 +35,7 @@ sealed interface RawFile permits DescriptorFile, ChannelFile {
 
   /// The exception for a failed call.
   static StorageException failure(String call, Object file, int errno) {
-    String message = call + " of " + file + " failed, errno " + errno;
+    String message = call + " of " + file + " failed, " + Posix.describe(errno);
     boolean isFull = errno == Posix.ENOSPC || errno == Posix.EDQUOT || errno == Posix.EFBIG;
     return isFull ? new StorageFullException(message, null) : new DeviceException(message, null);
   }
