@@ -62,7 +62,8 @@ public final class Host {
     }
   }
 
-  private static long writtenBytes() throws IOException {
+  /// The bytes of the pages that this thread has dirtied.
+  public static long writtenBytes() throws IOException {
     String field = "write_bytes: ";
     return Files.readAllLines(THREAD_IO).stream()
         .filter(line -> line.startsWith(field))

@@ -12,6 +12,8 @@ import org.rumbench.coding.system.ThreadScratch;
 final class NativeScratch {
   static final int CAPACITY_BYTES = 128 * 1024;
   static final int ALIGNMENT_BYTES = 4096;
+  /// For the calls on files that belong to no storage.
+  static final ThreadScratch<NativeScratch> SHARED = perThread();
 
   final MemorySegment errno = Posix.newErrno();
   final Checksum checksum = new Checksum();

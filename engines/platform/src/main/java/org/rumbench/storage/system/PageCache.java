@@ -13,8 +13,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.Consumer;
 import org.agrona.UnsafeApi;
 import org.rumbench.storage.DeviceException;
+import org.rumbench.storage.StorageException;
 
 /// The operating system's cache of file pages, for one directory and everything below it: empties it, and checks
 /// afterwards. Stateless.
@@ -75,12 +77,32 @@ public final class PageCache {
 
   /// Starts the writeback of a file's dirty pages without waiting for it; does nothing if the file is gone. Unlike
   /// [#drop] it opens the file in this process, so the file must have no lock.
-  public static void startWriteback(Path file) {
-    MemorySegment errno = Posix.newErrno();
-    int descriptor = Posix.open(errno, file, Posix.O_RDONLY);
-    if (descriptor >= 0) {
-      Posix.syncFileRange(errno, descriptor, 0, 0, Posix.SYNC_FILE_RANGE_WRITE);
-      Posix.close(errno, descriptor);
+  public static void startWriteback(Path path) {
+    // Overlayfs drops the clean pages that the range covers whole, and the next append would have to read the last one.
+    withFile(path, file -> file.startWriteback(0, file.isOnOverlay() ? Math.max(1, path.toFile().length() - 1) : 0));
+  }
+
+  /// As [#startWriteback], but all pages stay cached. On overlayfs, only an fsync does that.
+  public static void clean(Path path) {
+    withFile(path, file -> {
+      if (file.isOnOverlay()) {
+        file.sync();
+      } else {
+        file.startWriteback(0, 0);
+      }
+    });
+  }
+
+  private static void withFile(Path path, Consumer<DescriptorFile> action) {
+    try {
+      DescriptorFile file = new DescriptorFile(path, Posix.O_RDONLY, NativeScratch.SHARED);
+      try {
+        action.accept(file);
+      } finally {
+        file.close();
+      }
+    } catch (StorageException _) {
+      // The file is gone, or the next fsync of its owner reports the failure.
     }
   }
 
