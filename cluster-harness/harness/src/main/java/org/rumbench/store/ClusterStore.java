@@ -44,6 +44,7 @@ public final class ClusterStore implements Store {
   private final ClusterClient client;
   /// Null if the nodes run elsewhere.
   private final @Nullable EmbeddedCluster nodes;
+  private final Runnable beforePut;
   private final Runnable onClose;
   /// Sent with each request, because running nodes may have other defaults.
   private final ClusterConfig.Quorums quorums;
@@ -57,10 +58,11 @@ public final class ClusterStore implements Store {
   private final ReadWriteLock use = new ReentrantReadWriteLock();
   private boolean isClosed;
 
-  private ClusterStore(
-      ClusterClient client, @Nullable EmbeddedCluster nodes, Configuration settings, Runnable onClose) {
+  private ClusterStore(ClusterClient client, @Nullable EmbeddedCluster nodes, Configuration settings,
+      Runnable beforePut, Runnable onClose) {
     this.client = client;
     this.nodes = nodes;
+    this.beforePut = beforePut;
     this.onClose = onClose;
     this.quorums = StoreSettings.cluster(settings).quorums();
     this.level = Levels.ofRequests(settings);
@@ -69,7 +71,7 @@ public final class ClusterStore implements Store {
 
   /// A store of running nodes, which closes `cluster`. It has neither [#settle] nor [#bytes].
   public static ClusterStore of(RemoteCluster cluster, Configuration settings) {
-    return new ClusterStore(cluster.client(), null, settings, cluster::close);
+    return new ClusterStore(cluster.client(), null, settings, () -> {}, cluster::close);
   }
 
   /// Starts the nodes that have their data in `directory`, or makes new ones there.
@@ -83,7 +85,7 @@ public final class ClusterStore implements Store {
           setup.cluster(), specs, runtime, Entropy.of(1), setup.settings().intOf("cluster.basePort"));
       started = cluster;
       checkClock(cluster, runtime.environment("store", loop.executor(), Entropy.of(1)).clock());
-      return new ClusterStore(cluster.connect(loop), cluster, setup.settings(), () -> {
+      return new ClusterStore(cluster.connect(loop), cluster, setup.settings(), directory::beforePut, () -> {
         try (directory; runtime; loop; cluster) {
           drain(cluster, setup.durability());
         }
@@ -120,6 +122,7 @@ public final class ClusterStore implements Store {
   @Override
   public void put(byte[] key, byte[] value) {
     Arguments.checkKey(key);
+    beforePut.run();
     execute(request -> request.put(new UnsafeBuffer(key), 0, key.length, new UnsafeBuffer(value), 0, value.length)
         .overwriting(), ClientOperation::outcome);
     clientBytes.add((long) key.length + value.length);

@@ -139,6 +139,9 @@ public final class EngineStore implements Store {
 
   @Override
   public void put(byte[] key, byte[] value) {
+    if (directory != null) {
+      directory.beforePut();
+    }
     write(RecordKind.VALUE, key, value);
   }
 

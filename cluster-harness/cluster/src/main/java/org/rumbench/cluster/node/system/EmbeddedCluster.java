@@ -351,9 +351,17 @@ public final class EmbeddedCluster implements AutoCloseable {
 
   /// Returns when every replica has written what it was sent, or was given what it missed: clients have their answers
   /// once W of them have written. Nobody writes meanwhile. Throws [IllegalStateException] if for a minute none has gone
-  /// on.
+  /// on. Once a replica has failed, hints are not awaited.
   public void awaitReplicas() {
-    Waiting.untilZero(() -> metrics().stream().mapToLong(NodeHost::backlog).sum(), "the replicas to write");
+    Waiting.untilZero(this::backlog, "the replicas to write");
+  }
+
+  /// A failed engine takes no hints before its node restarts, so waiting for them would never end.
+  private synchronized long backlog() {
+    boolean hasFailure = slots.stream().filter(slot -> slot.pausedMetrics == null).map(NodeSlot::running)
+        .anyMatch(host -> host != null && host.call(node -> node.replica().failure() != null));
+    return metrics().stream()
+        .mapToLong(node -> hasFailure ? node.coordinator().unansweredReplicaWrites() : NodeHost.backlog(node)).sum();
   }
 
   /// Runs one round of anti-entropy, led by the first running node, and returns when it has ended.
