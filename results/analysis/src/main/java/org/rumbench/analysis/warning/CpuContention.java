@@ -35,10 +35,8 @@ public final class CpuContention {
   private CpuContention() {}
 
   public static Stream<Warning> warnings(RunRecord run, List<Metric> metrics) {
-    boolean hadPriority = "true".equals(run.provenance().configuration().get("requestsFirst"));
-    Remedy remedy = hadPriority ? Remedy.advice("use more cores") : Remedy.set("requestsFirst", true);
     return Stream.of(sentences(run, metrics)).filter(each -> !each.isEmpty())
-        .map(each -> new Warning(Warning.Group.NOISY_MACHINE, SUMMARY, remedy, each));
+        .map(each -> new Warning(Warning.Group.NOISY_MACHINE, SUMMARY, Remedy.advice("use more cores"), each));
   }
 
   /// The finding's sentences on phase `run`; empty if no tail is mostly such a wait, or if no metric is a latency.

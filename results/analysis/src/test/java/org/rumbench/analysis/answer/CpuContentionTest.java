@@ -89,6 +89,12 @@ final class CpuContentionTest {
   }
 
   @Test
+  void theRemedyIsMoreCoresAndNoSetting() throws IOException {
+    assertThat(CpuContention.warnings(run(cell -> cell), List.of(Metric.WRITE_P99)))
+        .map(warning -> warning.remedy().text()).containsExactly("use more cores");
+  }
+
+  @Test
   void theQueuesOfAnOverloadAreNoContention() throws IOException {
     assertThat(warnings(cell -> ChangedRuns.marked(cell, MarkKind.OVERLOADED))).doesNotContain("CPU");
   }
