@@ -34,6 +34,7 @@ final class SimLink {
   private LinkModel model;
   private State state = State.OPEN;
   private long busyUntilNanos;
+  private long bookedNanos;
 
   SimLink(SimRuntime runtime, RandomStream random, LinkModel model, long latencyNanos) {
     this.latencyNanos = latencyNanos;
@@ -103,8 +104,14 @@ final class SimLink {
   /// When something sent now would arrive; its bytes queue after those sent before.
   long drawArrivalNanos(int lengthBytes) {
     long nowNanos = runtime.nanos();
-    busyUntilNanos =
-        Math.max(nowNanos, busyUntilNanos) + (long) (lengthBytes * 1e9 / model.bytesPerSecond());
+    long sendingNanos = (long) (lengthBytes * 1e9 / model.bytesPerSecond());
+    bookedNanos += sendingNanos;
+    busyUntilNanos = Math.max(nowNanos, busyUntilNanos) + sendingNanos;
     return busyUntilNanos + model.drawDelayNanos(random);
+  }
+
+  /// The time that it has spent sending so far, without that of the bytes that still queue.
+  long busyNanos() {
+    return bookedNanos - Math.max(0, busyUntilNanos - runtime.nanos());
   }
 }

@@ -90,6 +90,20 @@ class SimNetworkTest {
   }
 
   @Test
+  void aLinkIsBusyWhileItSendsButNotForWhatStillQueues() {
+    Room room = new Room(1, new LinkModel(0, 0, 0, 0, 1_000, 0));
+    room.sendAll(1_000);
+
+    room.runtime.runUntil(() -> !room.server.received.isEmpty(), Long.MAX_VALUE / 2);
+    assertThat(room.network.busyNanos().get("from client to server")).isPositive()
+        .isLessThanOrEqualTo(room.runtime.nanos());
+
+    room.runtime.runUntilIdle();
+    assertThat(room.network.busyNanos().values().stream().mapToLong(Long::longValue).sum())
+        .as("a byte takes a millisecond").isEqualTo(1_000_000 * room.network.bytes());
+  }
+
+  @Test
   void framesArriveWholeInOrderAndAnswersComeBack() {
     Seeds.of(10).forEach(seed -> {
       Room room = new Room(seed, LinkModel.steady());

@@ -53,7 +53,7 @@ public enum MarkKind {
   /// The engine's own cache can hold much of the data, so its reads do not stand for a larger database.
   CACHED_DATA,
   /// The driver, an event loop or the read lanes of a node bound the throughput of a closed loop, or the modelled CPU
-  /// that of a simulation.
+  /// or a link that of a simulation.
   HARNESS_LIMIT,
   /// The cell ran beside others: its counts hold, but its times and its use of the machine are no results.
   SIDE_BY_SIDE,

@@ -29,10 +29,6 @@ final class VirtualTime implements CellTime {
     this.loop = new EnvironmentLoop(runtime.environment(DRIVER));
   }
 
-  SimRuntime runtime() {
-    return runtime;
-  }
-
   @Override
   public DriverLoop loop() {
     return loop;

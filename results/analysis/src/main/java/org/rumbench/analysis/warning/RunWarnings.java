@@ -87,7 +87,8 @@ public final class RunWarnings {
     String nouns = list(doubts.stream().map(each -> topic(each.metric)).distinct().toList());
     String designs = list(doubts.stream().map(each -> each.summary.design()).distinct().toList());
     boolean isOfModel = kind == MarkKind.HARNESS_LIMIT && doubts.stream().allMatch(each -> each.cell.isSimulated());
-    String subject = designs + " " + (isOfModel ? "reached the limit of the simulated CPU" : Warnings.predicate(kind));
+    String subject =
+        designs + " " + (isOfModel ? "reached the limit of the simulated CPU or network" : Warnings.predicate(kind));
     String detail = "%s%s, which affects %s. For %s: %s.".formatted(subject, where(doubts),
         Group.of(doubts.getFirst().mark) == Group.FAILED ? "all metrics" : nouns,
         doubts.getFirst().summary.name(), doubts.getFirst().mark.reason());
