@@ -42,12 +42,10 @@ import org.rumbench.harness.processes.HostCheck;
 import org.rumbench.result.Floor;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
-import org.rumbench.result.MarkKind;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
-import org.rumbench.result.VariantCells;
 import org.rumbench.study.Studies;
 
 /// One invocation of an experiment: from its file to a published run directory. One owner; [#interrupt] and
@@ -170,6 +168,7 @@ public final class ExperimentRun {
     if (checkpoint.isComplete(start.plan())) {
       terminal.println(checkpoint.target() + " is complete; add repeats with --repeats "
           + (start.plan().base().intOf("run.repeats") + 1));
+      terminal.print(UnexpectedOverloads.text(checkpoint.run().record()));
       return statusOf(checkpoint.run().record());
     }
     checkpoint.deleteData();
@@ -416,6 +415,9 @@ public final class ExperimentRun {
     terminal.println();
     terminal.print(isBrief ? RunText.firstScreen(stored) : RunText.render(stored));
     failures.forEach(line -> terminal.println("FAILED " + line));
+    if (failures.isEmpty() && earlyEnd == null) {
+      terminal.print(UnexpectedOverloads.text(stored.record()));
+    }
     if (earlyEnd != null) {
       terminal.println(earlyEnd);
       // The floor may still be missing.
@@ -472,8 +474,7 @@ public final class ExperimentRun {
   }
 
   private static int statusOf(RunRecord record) {
-    return VariantCells.defaults(record).cells().stream().filter(cell -> cell.hasMark(MarkKind.OVERLOADED))
-        .allMatch(cell -> Studies.all().stream().anyMatch(study -> study.expectsOverload(cell))) ? FINE : OVERLOADED;
+    return UnexpectedOverloads.exist(record) ? OVERLOADED : FINE;
   }
 
   /// What it is doing now, in one line; empty when there is nothing to wait for. Any thread.
