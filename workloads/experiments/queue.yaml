@@ -36,9 +36,7 @@ settings:
     scanstart: head
     minscanlength: 1
     maxscanlength: 1
-  max: {inFlight: 1, seconds: 1}
-phases: [max]
-timings: false
+phases: []
 aliases:
   deletes:
     # The amplification phase pauses for compaction, so its counts do not depend on the machine's speed.

@@ -18,9 +18,7 @@ settings:
   memory: {budgetMiB: 16, sizesMiB: 8}
   workload: {spec: a, records: 100000, update: whole-record, overwrites: 6}
   workload.ycsb: {fieldcount: 1, fieldlength: 1000, readproportion: 0, updateproportion: 1}
-  max: {seconds: 1}
-phases: [max]
-timings: false
+phases: []
 sweep:
   space.step: [-3, -2, -1, 0, 1, 2]
 figures: [frontier.write, frontier.space]

@@ -9,7 +9,6 @@ description: >
 designs: [leveled, size-tiered, universal, bitcask, wisckey, rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]
 optional: [rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
-timings: false
 settings:
   target: engine
   floor: false
@@ -27,8 +26,7 @@ settings:
     rocksdb-leveled: &rocksdb-waiting {maxImmutableMemtables: 1, l0SlowdownTrigger: 4, l0StopTrigger: 4}
     rocksdb-blobdb: *rocksdb-waiting
 # The warm-up does the counted work; it has no time limit.
-phases:
-  - {name: idle, arrival: uniform, rate: 10, seconds: 1}
+phases: []
 
 points:
   db-bench-50:
@@ -46,8 +44,6 @@ points:
     settings: &leveldb
       workload: {records: 6250, overwrites: 10}
       workload.ycsb.fieldlength: 984
-      # A write that fills this small memtable waits for its compactions, which can overload so short a phase.
-      idle.mix: read=1
       engine.leveled:
         {memtableBytes: 256k, logReserveBytes: 256k, tableBytes: 128k, baseLevelBytes: 640k, dynamicLevels: false,
          compactionJobs: 1}

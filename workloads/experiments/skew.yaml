@@ -17,11 +17,9 @@ settings:
   workload: {spec: a, records: 20000, update: whole-record, sharp: true}
   memory.autoRatio: 5
 # The warm-up does the counted work.
-phases:
-  - {name: run, arrival: uniform, rate: 10, seconds: 1}
+phases: []
 sweep:
   workload.zipf: [0, 0.6, 0.8, 1, 1.2]
 labels:
   workload.zipf: Zipf {}
-timings: false
 figures: [engine-write, file-reads, engine-space-mean]

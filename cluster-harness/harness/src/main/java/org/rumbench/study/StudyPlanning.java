@@ -47,6 +47,11 @@ public final class StudyPlanning implements PlanExtension {
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    Studies.all().forEach(study -> study.check(settings, phases));
+    for (Study study : Studies.all()) {
+      if (study.needsMachineAlone(settings)) {
+        PhasePlan.requireAny(phases, "the study " + study.name());
+      }
+      study.check(settings, phases);
+    }
   }
 }

@@ -31,10 +31,11 @@ public final class AgedStore {
         && successful(cell.phases().stream(), Set.of("INSERT")) == 0;
   }
 
-  /// Whether the cell only aged a store for others.
+  /// Whether the cell only aged a store for others. In older runs, every other cell has a measured phase.
   public static boolean isAgeing(Cell cell) {
-    return cell.isComplete() && cell.phase(Phase.WARM_UP).isPresent()
-        && cell.phases().stream().noneMatch(Phase::isMeasured);
+    CellMethod method = cell.workload().method();
+    return (method == null || method.store() == StoreRole.AGEING) && cell.isComplete()
+        && cell.phase(Phase.WARM_UP).isPresent() && cell.phases().stream().noneMatch(Phase::isMeasured);
   }
 
   /// Whether the load ended with any, or the store was prepared.

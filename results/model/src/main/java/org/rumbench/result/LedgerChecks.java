@@ -70,8 +70,12 @@ final class LedgerChecks {
           cell.ledger().stream().filter(each -> scope.equals(each.layer() + " " + each.scope())).toList();
       List<String> phases =
           cell.phases().stream().map(Phase::name).filter(phase -> !phase.equals(Phase.LOAD)).toList();
-      checkWindow(all, phases, Amplification.BURST);
-      checkWindow(all, List.of(Amplification.BURST, LedgerSection.DRAIN), Amplification.SETTLED);
+      if (phases.isEmpty()) {
+        checkWindow(all, List.of(LedgerSection.DRAIN), Amplification.SETTLED);
+      } else {
+        checkWindow(all, phases, Amplification.BURST);
+        checkWindow(all, List.of(Amplification.BURST, LedgerSection.DRAIN), Amplification.SETTLED);
+      }
     }
   }
 

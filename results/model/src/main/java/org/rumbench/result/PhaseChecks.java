@@ -224,7 +224,8 @@ final class PhaseChecks {
   static boolean isWithoutBackground(Cell cell) {
     boolean isTold = !cell.hasMark(MarkKind.OWN_COUNTERS)
         || cell.phases().stream().anyMatch(phase -> phase.background().work() > 0);
-    return isTold && !AgedStore.isAgeing(cell) && cell.phases().stream()
+    boolean onlyCounts = cell.isComplete() && cell.phases().stream().noneMatch(Phase::isMeasured);
+    return isTold && !onlyCounts && cell.phases().stream()
         .filter(Phase::isMeasured)
         .allMatch(phase -> phase.background().work() == 0);
   }

@@ -78,7 +78,7 @@ final class PropertyNames {
     if (reservesRanks && names.contains(OPERATIONS)) {
       String others = notice(names.stream().filter(name -> !name.equals(OPERATIONS)).toList(), phase, false);
       return others + (others.isEmpty() ? "" : "; ") + OPERATIONS + " only reserves ranks of the key distribution for "
-          + "inserts, as in YCSB; use " + phase + ".operations to end a phase";
+          + "inserts, as in YCSB" + (phase.isEmpty() ? "" : "; use " + phase + ".operations to end a phase");
     }
     if (names.isEmpty()) {
       return "";
@@ -86,7 +86,7 @@ final class PropertyNames {
     List<String> instead = new ArrayList<>();
     for (String name : names) {
       String setting = OF_PHASE.get(name);
-      if (setting != null) {
+      if (setting != null && !phase.isEmpty()) {
         instead.add(phase + "." + setting + " for " + name);
       }
       String option = OF_FORKS.get(name.replace("_", ""));

@@ -77,6 +77,12 @@ public record PhasePlan(
     return new PhasePlan(name, base.arrival, base.seconds, base.inFlight, base.rate, base.rateShare);
   }
 
+  /// Refuses an experiment without phases, on behalf of a setting or a study that needs one.
+  public static void requireAny(List<PhasePlan> phases, String subject) {
+    UserException.require(!phases.isEmpty(),
+        subject + " needs a measured phase, but the experiment has none; list one under phases");
+  }
+
   /// Whether a configuration makes it a closed loop.
   public boolean isClosed(Configuration configuration) {
     return configuration.text(name + ".arrival").equals("closed");

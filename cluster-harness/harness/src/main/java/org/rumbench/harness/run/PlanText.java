@@ -470,8 +470,7 @@ public final class PlanText {
       if (spec.replay() == null && spec.insertCount() < spec.records()) {
         notices.add("reads include records that are not loaded, and return not found");
       }
-      boolean hasRun = cell.phases().stream().anyMatch(phase -> phase.name().equals(Phase.RUN));
-      notices.add(ignoredProperties(cell, spec, hasRun ? Phase.RUN : cell.phases().getLast().name(), used));
+      notices.add(ignoredProperties(cell, spec, used));
       notices.add(EmptyStore.notice(plan.experiment(), cell, spec));
       notices.add(ClientThreadSettings.notice(cell, plan.designs()));
       notices.add(NodeHosts.notice(cell.configuration()));
@@ -495,7 +494,12 @@ public final class PlanText {
   }
 
   /// A phase that ends after a number of operations already has what `operationcount` asks for.
-  private static String ignoredProperties(PlannedCell cell, WorkloadSpec spec, String phase, Set<String> used) {
+  private static String ignoredProperties(PlannedCell cell, WorkloadSpec spec, Set<String> used) {
+    List<String> phases = cell.phases().stream().map(PhasePlan::name).toList();
+    if (phases.isEmpty()) {
+      return spec.notice("", used);
+    }
+    String phase = phases.contains(Phase.RUN) ? Phase.RUN : phases.getLast();
     Set<String> unnamed = new TreeSet<>(used);
     if (cell.configuration().longOf(phase + ".operations") > 0) {
       unnamed.add("operationcount");

@@ -69,7 +69,7 @@ public final class BacklogStudy implements Study {
     Configuration settings = context.settings();
     Map<String, String> options = settings.under(KeyNames.ENGINE_PREFIX + context.cell().design() + ".");
     // A ladder judges the backlog of each step, and overloads its last one on purpose.
-    boolean isLimited = !LadderStudy.isOn(settings)
+    boolean isLimited = !LadderStudy.isOn(settings) && !context.cell().phases().isEmpty()
         && LIMITS.stream().anyMatch(name -> !options.getOrDefault(name, "0").equals("0"));
     return (isLimited || ON.in(settings)) && !settings.target().isExternal() && !Share.of(settings).isPart()
         ? Optional.of(new BacklogProbe(context))

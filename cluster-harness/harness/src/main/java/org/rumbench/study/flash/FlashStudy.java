@@ -71,6 +71,7 @@ public final class FlashStudy implements Study {
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
     if (FlashSettings.CAPACITY.isOn(settings)) {
+      PhasePlan.requireAny(phases, FlashSettings.CAPACITY.name());
       FlashSettings.check(settings);
     }
   }

@@ -74,11 +74,14 @@ public final class FrontierStudy implements Study {
       ON.needs(!settings.target().isExternal() && !Share.of(settings).isPart(), "one driver and one of Rumbench's own targets");
       ON.needs(!PlannedFaults.needsInjection(settings) && !PlannedChanges.mayChange(settings),
           "a cluster without faults or membership changes");
-      OperationMix mix = PhaseWork.ownMix(settings, phases.getLast()).orElse(WorkloadSettings.workload(settings).mix());
+      OperationMix mix = phases.reversed().stream().findFirst().flatMap(last -> PhaseWork.ownMix(settings, last))
+          .orElse(WorkloadSettings.workload(settings).mix());
       ON.needs(mix.update() + mix.insert() + mix.readModifyWrite() > 0, "a workload with writes");
       if (PHASE.in(settings).equals(AMPLIFICATION)) {
         UserException.require(!new MethodChoice(settings, phases).script().warmUp().isEmpty(),
             PHASE.name() + " is " + AMPLIFICATION + ", but this run has no such phase; set it to last");
+      } else {
+        PhasePlan.requireAny(phases, PHASE.name() + "=last");
       }
       var _ = bounds(BOUNDS.in(settings));
     }

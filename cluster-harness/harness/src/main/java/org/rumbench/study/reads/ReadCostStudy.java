@@ -62,6 +62,7 @@ public final class ReadCostStudy implements Study {
     if (ON.in(settings)) {
       ON.needs(!settings.target().isExternal() && !Share.of(settings).isPart(),
           "one driver and one of Rumbench's own targets");
+      PhasePlan.requireAny(phases, ON.name());
       ON.needs(settings.text("workload.update").equals("whole-record"), "workload.update=whole-record");
     }
   }

@@ -69,6 +69,7 @@ public final class ExpiryStudy implements Study {
   public void check(Configuration settings, List<PhasePlan> phases) {
     if (TIMELINE.in(settings)) {
       TIMELINE.needs(!settings.target().isExternal(), "one of Rumbench's own targets");
+      PhasePlan.requireAny(phases, TIMELINE.name());
       SpaceTimeline.check(settings, TIMELINE);
     }
   }

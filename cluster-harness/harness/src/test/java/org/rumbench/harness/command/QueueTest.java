@@ -72,8 +72,8 @@ class QueueTest {
   @Tag("deep")
   void tooFewScansAreTheReasonForAMissingMedian() throws IOException {
     RunRecord run = run(text -> text.replace("scanproportion: 60", "scanproportion: 8")
-        .replace("timings: false", "").replace("scan-file-bytes", "scan-p50").replace("budgetMiB: 0", "budgetMiB: 4")
-        .replace("seconds: 1}", "seconds: 120, operations: 100000}"));
+        .replace("scan-file-bytes", "scan-p50").replace("budgetMiB: 0", "budgetMiB: 4")
+        .replace("phases: []", "  max: {inFlight: 1, seconds: 120, operations: 100000}\nphases: [max]"));
 
     assertThat(RunAnswer.of(run, List.of()).details()).contains("fit in the cache");
     assertThat(MissingValue.reason(Metric.SCAN_P50, CellSummary.of(run).getFirst())).hasValue("few samples");

@@ -55,8 +55,7 @@ class ReproduceRunTest {
 
     assertThat(plan.goals()).isNotEmpty()
         .allMatch(goal -> goal.expectation() != null && !MetricCatalogue.ofGoal(goal).isTimed());
-    assertThat(plan.cells()).as("an operation limit would replace the warm-up by a phase with a time limit")
-        .allMatch(cell -> cell.configuration().longOf(cell.phases().getFirst().name() + ".operations") == 0);
+    assertThat(plan.cells()).as("a timed phase could fail on a busy machine").allMatch(cell -> cell.phases().isEmpty());
     assertThat(plan.notices()).allMatch(notice -> notice.contains("installed"));
   }
 

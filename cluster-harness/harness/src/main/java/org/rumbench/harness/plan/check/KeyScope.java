@@ -102,7 +102,6 @@ final class KeyScope {
   private @Nullable String ofWorkload(Assignment value, String group) {
     WorkloadSpec workload = point.workload();
     boolean isPrepared = point.script().startsPrepared();
-    String firstBound = point.phases().getFirst().name() + ".operations";
     return switch (value.key()) {
       // A fixed update mode is there for whichever workload the experiment is run with.
       case "workload.update" -> when(
@@ -122,8 +121,9 @@ final class KeyScope {
           ? when(point.script().store().role() == StoreRole.PREPARED_WITHOUT_AMPLIFICATION && value.isVaried()
                   && MethodKeys.PREPARED.in(settings).equals("on"),
               "a workload that does not overwrite has a fixed amplification phase on a prepared store")
-          : when(settings.longOf(firstBound) > 0 && !Key.isOff(value.text()),
-              firstBound + " turns the amplification phase off");
+          : point.phases().stream().limit(1).map(first -> first.name() + ".operations")
+              .filter(bound -> settings.longOf(bound) > 0 && !Key.isOff(value.text()))
+              .map(bound -> bound + " turns the amplification phase off").findFirst().orElse(null);
       case "workload.preconditioning" -> when(!Key.isOff(value.text()) && !isPrepared
           && point.script().steps(CellScript.Kind.PRECONDITIONING).isEmpty(),
           "it needs an amplification phase without forced flushes, "

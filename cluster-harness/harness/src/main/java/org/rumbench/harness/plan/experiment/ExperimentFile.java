@@ -124,9 +124,9 @@ public record ExperimentFile(
     return labels;
   }
 
-  /// Whether its summaries show throughput and latency.
+  /// Whether its summaries show throughput and latency. Without phases, they do so only on request.
   public boolean showsTimings() {
-    return !document.get("timings").text().equalsIgnoreCase("false");
+    return document.get("timings").booleanOr(!phases.isEmpty());
   }
 
   /// What it leaves out and what to run next; may be empty.

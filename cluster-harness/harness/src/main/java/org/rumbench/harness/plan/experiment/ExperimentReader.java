@@ -218,6 +218,9 @@ public final class ExperimentReader {
       }
       point.allowOnly(POINT_FIELDS);
       List<String> own = subset(point.get("phases"), "phase", phaseNames);
+      if (point.has("phases") && own.isEmpty() && !phases.isEmpty()) {
+        throw point.get("phases").error("list at least one of the experiment's phases, or omit the field for all");
+      }
       if (Set.copyOf(own).size() < own.size()) {
         throw point.get("phases").error("a phase is listed twice; keep one");
       }
@@ -287,8 +290,8 @@ public final class ExperimentReader {
     if (node.isAbsent()) {
       return List.of(PhasePlan.max(), PhasePlan.run());
     }
-    if (node.list().isEmpty() || node.list().size() > MAX_PHASES) {
-      throw node.error("list 1 to " + MAX_PHASES + " phases, such as [max, run]");
+    if (node.list().size() > MAX_PHASES) {
+      throw node.error("list up to " + MAX_PHASES + " phases, such as [max, run]");
     }
     Map<String, PhasePlan> phases = new LinkedHashMap<>();
     for (YamlValue each : node.list()) {

@@ -64,6 +64,7 @@ public final class PlannedChanges {
     if (!isDeclared(settings)) {
       return List.of();
     }
+    PhasePlan.requireAny(phases, KEY);
     PlannedChanges rehearsal = new PlannedChanges(settings);
     List<String> names = phases.stream().map(PhasePlan::name).toList();
     List<PlannedChange> changes = Stream.of(settings.text(KEY).split(";", -1)).filter(text -> !text.isBlank())

@@ -40,6 +40,7 @@ public record PlannedFaults(List<PlannedFault> faults) {
     if (!isDeclared(configuration)) {
       return EMPTY;
     }
+    PhasePlan.requireAny(phases, KEY);
     List<PlannedFault> faults = new ArrayList<>();
     for (String text : configuration.text(KEY).split(";", -1)) {
       if (text.isBlank()) {

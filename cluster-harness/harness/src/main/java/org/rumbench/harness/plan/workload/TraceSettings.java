@@ -99,6 +99,7 @@ public final class TraceSettings {
     if (path.equals("-")) {
       return;
     }
+    PhasePlan.requireAny(phases, KEY);
     if (settings.doubleOf(SPEED) == 0) {
       throw new UserException(
           SPEED + " must be above 0; for a closed loop set " + phases.getLast().name() + ".arrival=closed");
