@@ -16,8 +16,9 @@ import org.rumbench.harness.UserException;
 /// @param commonShare default fraction of the base rate, see [CommonRate]; 0: `rateShare` applies
 public record PhasePlan(
     String name, String arrival, long seconds, long inFlight, double rate, double rateShare, double commonShare) {
-  /// These two end the keys of its own mix and of its limit in overwrites.
+  /// Ends the key of its own operation mix.
   public static final String MIX = ".mix";
+  /// Ends the key of its limit in overwrites.
   public static final String OVERWRITES = ".overwrites";
   /// The mix of a phase that has none of its own.
   public static final String OF_WORKLOAD = "workload";

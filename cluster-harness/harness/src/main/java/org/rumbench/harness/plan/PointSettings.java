@@ -148,7 +148,7 @@ public final class PointSettings {
     replace(rule, values);
   }
 
-  /// Gives keys their values, whoever set them. [KeyEffects] names a value that is lost.
+  /// Gives keys their values, whoever set them. `KeyEffects` names a value that is lost.
   public void replace(Rule rule, Map<String, String> values) {
     values.forEach((key, text) -> {
       Rule author = rules.computeIfAbsent(key, _ -> rule);

@@ -54,8 +54,8 @@ public record Share(int driver, int drivers) {
     }
     if (!settings.target().isExternal()) {
       throw new UserException("the load of target=" + settings.text(KeyNames.TARGET)
-          + " cannot be shared: its nodes live in the "
-          + "process of the driver; set target=cassandra and cassandra.contactPoints");
+          + " cannot be shared: its nodes live in the process of the driver; "
+          + "set target=cassandra and cassandra.contactPoints");
     }
     settings.texts().forEach((key, text) -> {
       if (key.endsWith(".rateOf") && text.equals(PhasePlan.REFERENCE)) {

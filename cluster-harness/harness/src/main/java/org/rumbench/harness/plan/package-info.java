@@ -1,7 +1,7 @@
-/// What a setting is: keys, their values and origins, phases, and what studies and targets add to a plan.
+/// What a setting is: keys, their values and origins, phases and their rates, and what studies and targets add.
 ///
-/// It is the lowest layer of the planner, and has the types that plugins see. It must not know the designs, the
-/// workload, the experiment file or a cell. Nothing in this package or below it runs a measurement.
+/// It is the lowest layer of the planner, and has the types that plugins see, among them consistency levels and the
+/// shares of drivers. It must not know the designs, the workload, the experiment file or a cell.
 @NullMarked
 package org.rumbench.harness.plan;
 

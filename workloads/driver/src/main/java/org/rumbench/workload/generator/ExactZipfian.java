@@ -7,7 +7,7 @@ package org.rumbench.workload.generator;
 /// becomes a number by a four-round Feistel network over the next power of four, walked until it falls in the range
 /// (Black, Rogaway, *Ciphers with arbitrary finite domains*, CT-RSA 2002), so no two ranks collide.
 ///
-/// A [#growing] one also draws the records that the stream has inserted. They take the ranks after the range, in the
+/// It also draws the records that the stream has inserted. They take the ranks after the range, in the
 /// order of their inserts, so that growth leaves the popular records popular.
 public final class ExactZipfian extends SeededNumber {
   private final StreamCursor cursor;

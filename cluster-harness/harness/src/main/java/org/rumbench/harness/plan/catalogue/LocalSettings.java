@@ -22,7 +22,7 @@ import org.rumbench.harness.plan.store.NodeHosts;
 import org.rumbench.harness.plan.workload.TraceSettings;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
 
-/// Removes paths, hosts and secrets from the settings that [RunInputs] stores, and fills the gaps when they are read.
+/// Removes paths, hosts and secrets from the settings that `RunInputs` stores, and fills the gaps when they are read.
 ///
 /// Reading applies the same test as writing, so a path or host that was edited into the file is not used either.
 public final class LocalSettings {

@@ -18,7 +18,7 @@ import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.workload.system.WorkloadFiles;
 
-/// Merges the values given for a point, before any [Rule]. From the lowest precedence to the highest:
+/// Merges the values given for a point, before any rule. From the lowest precedence to the highest:
 ///
 /// 1. defaults, and the fields of phases;
 /// 2. the workload file, if the experiment names it;

@@ -64,7 +64,7 @@ public final class KeyEffects {
   }
 
   /// The notices, one for each reason. They name keys but no given values, which may be secrets or local paths.
-  /// `sweptOrigins` are those of the values that a [CommandSweep] gives.
+  /// `sweptOrigins` are those of the values that a `CommandSweep` gives.
   public static List<String> check(
       ExperimentFile experiment, Settings catalogue, Configuration base, List<PlannedPoint> points,
       Set<String> sweptOrigins) {
@@ -116,7 +116,7 @@ public final class KeyEffects {
     return List.copyOf(notices);
   }
 
-  /// Refuses a value of a [CommandSweep] if none of the settings that it implies has an effect, or if one takes the
+  /// Refuses a value of a `CommandSweep` if none of the settings that it implies has an effect, or if one takes the
   /// effect from another option.
   private static void checkSwept(List<Assignment> implied, Settings catalogue, Map<Assignment, String> ineffective) {
     for (Assignment swept : implied) {

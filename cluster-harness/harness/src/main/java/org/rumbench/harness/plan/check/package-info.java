@@ -1,4 +1,4 @@
-/// Refusals and notices for points whose settings are complete.
+/// Refusals, notices and the names of workloads, for points whose settings are complete.
 ///
 /// It changes no setting, and must not know the planner or the finished plan.
 @NullMarked
