@@ -24,6 +24,7 @@ import org.rumbench.testkit.store.TestStore;
 
 /// The model check and the crash matrix with range deletes that cover whole tables. For designs whose scans seek past
 /// range deletes and whose compactions drop covered tables: a check fails if either never happens in it.
+/// Their range tombstones must not pile up in memory either.
 public interface RangeDeleteContract extends TestedDesign {
   /// Every answer is the model's, under snapshots, late versions and power cuts. The seed picks the set of options.
   @Test

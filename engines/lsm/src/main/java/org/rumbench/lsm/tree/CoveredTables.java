@@ -21,7 +21,7 @@ import org.rumbench.lsm.table.TableMetadata;
 /// tree therefore drops such tables itself, under any policy.
 ///
 /// C1: only the range tombstones of tables count, because a power cut may take those of memtables. They outlast the
-/// drop, since none is purged while a table in its range has an older version.
+/// drop, since none is purged while it may hide a record of a table.
 /// C2: a dropped table's own range tombstones may hide records elsewhere. Those still needed go into a table without
 /// records, whose one key lies within an input. No running compaction can write there, so drops run beside them.
 /// C3: every drop removes records, so drops terminate.
