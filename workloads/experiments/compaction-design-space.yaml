@@ -21,9 +21,6 @@ settings:
   workload.ycsb.fieldcount: 1
   workload.ycsb.fieldlength: 400
   jvm.heapMiB: 512
-  write.seconds: 1
-  write.rate: 2000
-  write.arrival: uniform
   engine:
     "*": {memtableBytes: 256k, logReserveBytes: 256k}
     leveled: {baseLevelBytes: 1m, tableBytes: 256k}
@@ -37,8 +34,7 @@ settings:
       l0StopTrigger: 96
     lazy-leveled: {tableBytes: 256k, l0SlowdownTrigger: 64, l0StopTrigger: 96}
     unified: {targetTableBytes: 1m, minShardBytes: 256k}
-phases:
-  - {name: write, arrival: uniform}
+phases: []
 aliases:
   sizeRatio:
     engine:

@@ -16,6 +16,11 @@ import org.rumbench.harness.plan.store.NodeDirectories;
 
 /// What the file systems of a plan's data directories do to its timings.
 final class FileSystemNotices {
+  private static final Map<String, String> EFFECTS_BY_TYPE = Map.of(
+      "overlay", "overlayfs, where logs are not mapped: the puts of the built-in designs can be slower",
+      "zfs", "ZFS, whose cache is outside the memory budget and before version 2.3 also serves direct reads: reads "
+          + "can be much faster than the disk, without a warning");
+
   private FileSystemNotices() {}
 
   static List<String> of(ExperimentPlan plan) {
@@ -52,10 +57,9 @@ final class FileSystemNotices {
   }
 
   private static String notice(String type, String setting) {
-    return !type.equals("zfs") ? ""
-        : "the data are on ZFS, whose cache is outside the memory budget and before version 2.3 also serves direct "
-            + "reads: reads can be much faster than the disk, without a warning; for timings, choose a volume with "
-            + "ext4 or XFS: --set " + setting + "=DIR";
+    String effect = EFFECTS_BY_TYPE.get(type);
+    return effect == null ? ""
+        : "the data are on " + effect + "; for timings, choose a volume with ext4 or XFS: --set " + setting + "=DIR";
   }
 
   private static String typeOf(Path directory) {

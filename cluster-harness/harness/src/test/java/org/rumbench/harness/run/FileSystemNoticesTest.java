@@ -27,8 +27,8 @@ final class FileSystemNoticesTest {
 
   @Test
   void thePlanNamesTheEffectAndTheSettingThatAvoidsIt() throws IOException {
-    assertThat(notices("engine", "data.dir", directory + "/zfs")).singleElement().asString()
-        .contains("ZFS", "--set data.dir=DIR").doesNotContain(directory.toString());
+    assertThat(notices("engine", "data.dir", directory + "/overlay")).singleElement().asString()
+        .contains("overlayfs", "not mapped", "--set data.dir=DIR").doesNotContain(directory.toString());
     assertThat(notices("embedded", "data.nodeDirs", directory + "/ext4," + directory + "/zfs")).singleElement()
         .asString().contains("ZFS", "direct reads", "--set data.nodeDirs=DIR");
   }
@@ -36,7 +36,6 @@ final class FileSystemNoticesTest {
   @Test
   void otherFileSystemsAndVirtualTimeGetNoNotice() throws IOException {
     assertThat(notices("engine", "data.dir", directory + "/ext4")).isEmpty();
-    assertThat(notices("engine", "data.dir", directory + "/overlay")).isEmpty();
-    assertThat(notices("simulated", "data.dir", directory + "/zfs")).isEmpty();
+    assertThat(notices("simulated", "data.dir", directory + "/overlay")).isEmpty();
   }
 }
