@@ -1,5 +1,7 @@
 package org.rumbench.harness.plan;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,8 +14,8 @@ import org.rumbench.result.StudyResult;
 /// Offered rates that are equal for all designs and repeats of a sweep point: fractions of one base rate.
 ///
 /// Unless it is set, the base rate is the throughput of the first cell at that point in its [#basePhase], or in turns
-/// that of the slowest. This needs no calibration run, and reflects the target, the workload and a warm JVM. It is
-/// rounded coarsely, so that runs on one machine usually agree.
+/// that of the slowest. This needs no calibration run, and reflects the target, the workload and a warm JVM. A measured
+/// one is rounded coarsely, so that runs on one machine usually agree.
 public final class CommonRate {
   /// The setting with the base rate; 0 until it is chosen.
   public static final String BASE = "rate.base";
@@ -47,6 +49,13 @@ public final class CommonRate {
   /// The base rate for a throughput: the nearest of ... 500, 1,000, 2,000, 4,000 ... on a logarithmic scale.
   public static double baseOf(double operationsPerSecond) {
     return Math.scalb(1000.0, Math.getExponent(Math.max(1, operationsPerSecond) * Math.sqrt(2) / 1000));
+  }
+
+  /// The same for a cell with these settings. A simulation's throughput has no noise to hide, so it keeps two digits.
+  public static double baseOf(double operationsPerSecond, Configuration settings) {
+    return settings.target().hasVirtualTime()
+        ? new BigDecimal(Math.max(1, operationsPerSecond)).round(new MathContext(2)).doubleValue()
+        : baseOf(operationsPerSecond);
   }
 
   /// The closed loop that gives the base rate: the last one before a common rate follows.

@@ -24,6 +24,8 @@ import org.rumbench.result.RunRecord;
 final class ChosenRates {
   /// Above this fraction of a design's throughput, queueing dominates its tail.
   private static final double MAX_UTILIZATION = 0.5;
+  /// The same in a simulation, whose requests do not compete with compaction for a real CPU.
+  private static final double MAX_SIMULATED_UTILIZATION = 0.7;
 
   private final Map<SortedMap<String, String>, String> baseByPoint = new HashMap<>();
   private final Map<Map<String, String>, String> baseByGroup = new HashMap<>();
@@ -79,7 +81,7 @@ final class ChosenRates {
     Optional<Double> shared = cell.phase(common.getFirst().name()).map(Phase::turns).map(PhaseTurns::baseOperationsPerSecond);
     Optional<Double> ofStudy = CommonRate.ofStudy(cell, CommonRate.BASE);
     double chosen = baseByReplacedPoint.getOrDefault(
-        planned.point(), shared.or(() -> ofStudy).orElse(CommonRate.baseOf(throughput)));
+        planned.point(), shared.or(() -> ofStudy).orElse(CommonRate.baseOf(throughput, configuration)));
     double base = isFirst ? chosen : configuration.doubleOf(CommonRate.BASE);
     String text = plain(base);
     baseByPoint.put(planned.point(), text);
@@ -104,7 +106,8 @@ final class ChosenRates {
           rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : chooser, hint,
           CommonRate.BASE, text));
     }
-    return rate <= MAX_UTILIZATION * throughput || ofStudy.isPresent()
+    double maxUtilization = configuration.target().hasVirtualTime() ? MAX_SIMULATED_UTILIZATION : MAX_UTILIZATION;
+    return rate <= maxUtilization * throughput || ofStudy.isPresent()
         ? Optional.empty()
         : note(String.format(Locale.ROOT,
             "notice: %,.0f op/s is %.0f %% of the throughput of %s, so queueing inflates its tail; lower %s.rate",

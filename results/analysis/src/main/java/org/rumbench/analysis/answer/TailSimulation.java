@@ -32,9 +32,8 @@ public record TailSimulation(
 
   private static final List<Metric> METRICS = List.of(Metric.READ_P99, Metric.READ_P999);
   private static final String LIMITS =
-      "Compaction has no rate limit here. These gaps are those of 10 kB records; at 1 kB most are smaller, and the "
-          + "order can change. Larger nodes, or other assumptions about the disk, can change the tails of an LSM tree "
-          + "severalfold.";
+      "Compaction has no rate limit here. Larger nodes, or other assumptions about the disk, can change the tails of "
+          + "an LSM tree severalfold.";
 
   /// How far the simulation has come.
   public enum State {

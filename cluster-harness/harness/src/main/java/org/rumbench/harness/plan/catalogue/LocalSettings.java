@@ -122,7 +122,7 @@ public final class LocalSettings {
 
   private YamlValue rewrite(BinaryOperator<String> fixed, VariedChange varied) {
     return experiment.document().mapEntries((field, node) -> switch (field) {
-      case "settings" -> settings(node, fixed);
+      case "settings", ExperimentFile.IF_SIMULATED -> settings(node, fixed);
       case "aliases" ->
           node.mapEntries((_, alias) -> settings(alias, (key, text) -> varied.apply(key, text, ExperimentFile.PLACE)));
       case "points" -> node.mapEntries((_, point) -> point.mapEntries((name, value) ->

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Assignment;
+import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.result.AnswerSpec;
 import org.rumbench.result.Goal;
@@ -63,6 +65,8 @@ public record ExperimentFile(
 
   /// Stands in an alias for the text it is given.
   public static final String PLACE = "{}";
+  /// The field whose settings hold only in a simulation, where they replace those of `settings`.
+  public static final String IF_SIMULATED = "ifSimulated";
 
   /// Finds an experiment: a path to a `.yaml` file, or a name in `directory`.
   public static ExperimentFile find(String nameOrPath, Path directory) {
@@ -105,6 +109,18 @@ public record ExperimentFile(
   /// The settings that apply to all points, key to value, without the fields of phases.
   public SortedMap<String, String> settings() {
     return Assignment.texts(assignments.stream().filter(each -> each.layer() != Assignment.Layer.PHASE).toList());
+  }
+
+  /// Its assignments, with those of [#IF_SIMULATED] if it and these `--set` arguments choose a simulation.
+  public List<Assignment> assignmentsWith(Map<String, String> given) {
+    String target = given.getOrDefault(KeyNames.TARGET, settings().getOrDefault(KeyNames.TARGET, ""));
+    if (!TargetKind.of(target.strip().toLowerCase(Locale.ROOT)).hasVirtualTime()) {
+      return assignments;
+    }
+    List<Assignment> simulated = ExperimentReader.ifSimulated(document);
+    Set<String> replaced = Assignment.texts(simulated).keySet();
+    return Stream.concat(assignments.stream().filter(each -> !replaced.contains(each.key())), simulated.stream())
+        .toList();
   }
 
   /// Its heading in the list of experiments.

@@ -8,7 +8,7 @@ import org.rumbench.harness.plan.Assignment;
 ///
 /// @param name        lower-case letters, digits and `-`; part of cell ids
 /// @param designs     designs measured at it; empty: all of the experiment
-/// @param phases      names of the phases that it runs, in order; empty: all of the experiment
+/// @param phases      names of the phases that it runs, in order
 /// @param assignments its settings
 /// @param maxRepeats  it takes part in no more of the run's repeats than these, unless the setting `points` names it
 /// @param isOptional  whether it is skipped if the command line replaces one of its settings

@@ -38,8 +38,8 @@ import org.rumbench.result.AnswerSpec;
 public final class ExperimentReader {
   private static final List<String> FIELDS = List.of("name", "question", "description", "group", "listed", "next",
       "designs", "optional",
-      "settings", "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "answer",
-      "labels", "timings", "faults", "membership", "variants");
+      "settings", ExperimentFile.IF_SIMULATED, "phases", "sweep", "points", "aliases", "repeats", "against", "goals",
+      "figures", "answer", "labels", "timings", "faults", "membership", "variants");
   private static final List<String> PHASE_FIELDS =
       List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare", "mix", "overwrites");
   private static final List<String> POINT_FIELDS =
@@ -84,6 +84,7 @@ public final class ExperimentReader {
     }
     checkLabels(root);
     var _ = variants(root);
+    var _ = ifSimulated(root);
     List<Assignment> assignments = new ArrayList<>();
     List<PhasePlan> phases = phases(root.get("phases"), assignments);
     assignments.addAll(settings(root.get("settings"), Layer.SETTINGS));
@@ -94,6 +95,10 @@ public final class ExperimentReader {
     events(root, PlannedFaults.KEY, PlannedFault::of, assignments);
     events(root, PlannedChanges.KEY, PlannedChange::of, assignments);
     onSettings.accept(Assignment.texts(assignments));
+    if (root.has(ExperimentFile.IF_SIMULATED) && variesTarget(root)) {
+      throw root.get(ExperimentFile.IF_SIMULATED)
+          .error("the points or the sweep choose the target; move these settings to the simulated points");
+    }
     if (root.has("goals") && !root.get("points").map().isEmpty() && !root.get("sweep").map().isEmpty()) {
       throw root.get("sweep").error("an experiment with goals has either points or a sweep");
     }
@@ -109,6 +114,12 @@ public final class ExperimentReader {
         GoalReader.read(root.get("goals"), metrics),
         root.get("figures").list().stream().map(each -> GoalReader.metric(each, metrics).key()).toList(),
         answer(root, metrics), lines(root), root);
+  }
+
+  private static boolean variesTarget(YamlValue root) {
+    return Stream.concat(Stream.of(root.get("sweep")),
+            root.get("points").map().values().stream().map(point -> point.get("settings")))
+        .anyMatch(settings -> settings.has(KeyNames.TARGET));
   }
 
   private static void checkLabels(YamlValue root) {
@@ -217,10 +228,7 @@ public final class ExperimentReader {
         throw point.error("the name of a point has only lower-case letters, digits and '-'");
       }
       point.allowOnly(POINT_FIELDS);
-      List<String> own = subset(point.get("phases"), "phase", phaseNames);
-      if (point.has("phases") && own.isEmpty() && !phases.isEmpty()) {
-        throw point.get("phases").error("list at least one of the experiment's phases, or omit the field for all");
-      }
+      List<String> own = point.has("phases") ? subset(point.get("phases"), "phase", phaseNames) : phaseNames;
       if (Set.copyOf(own).size() < own.size()) {
         throw point.get("phases").error("a phase is listed twice; keep one");
       }
@@ -237,6 +245,15 @@ public final class ExperimentReader {
           settings(point.get("settings"), Layer.POINT), Integer.parseInt(maxRepeats), isOptional, slowest));
     });
     return points;
+  }
+
+  /// The settings that hold only in a simulation.
+  static List<Assignment> ifSimulated(YamlValue root) {
+    List<Assignment> settings = settings(root.get(ExperimentFile.IF_SIMULATED), Layer.SETTINGS);
+    if (Assignment.texts(settings).containsKey(KeyNames.TARGET)) {
+      throw root.get(ExperimentFile.IF_SIMULATED).error("it cannot choose the target; move that to settings");
+    }
+    return settings;
   }
 
   /// The settings of the file's variants, by label.

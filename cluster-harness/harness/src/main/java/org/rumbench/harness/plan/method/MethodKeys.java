@@ -85,7 +85,7 @@ public final class MethodKeys {
 
   public static final List<Key<?>> SETTINGS =
       List.of(OVERWRITES, PRECONDITIONING, SHARP, AUTO_OVERWRITES, FORCED_FLUSHES, JIT_SECONDS, PREPARED, FIT_WARM_UP,
-          PhaseLength.OVERWRITES, PhaseLength.SAMPLES, PhaseLength.SKIP, COUNTED_IN_FLIGHT, COUNTED_OPERATIONS,
+          PhaseLength.OVERWRITES, PhaseLength.SAMPLES, COUNTED_IN_FLIGHT, COUNTED_OPERATIONS,
           ReferenceBatch.SETTING);
 
   private static final long SHARP_OVERWRITES = 12;

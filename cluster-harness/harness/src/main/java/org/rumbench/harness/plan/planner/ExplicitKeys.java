@@ -3,9 +3,9 @@ package org.rumbench.harness.plan.planner;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.rumbench.harness.plan.Assignment;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.KeyNames;
@@ -26,7 +26,8 @@ public final class ExplicitKeys {
   /// The explicit keys of a plan, sorted. `given` holds the `--set` arguments.
   public static List<String> of(ExperimentPlan plan, Map<String, String> given) {
     ExperimentFile file = plan.experiment();
-    Map<String, String> set = new TreeMap<>(file.settings());
+    Map<String, String> set = Assignment.texts(
+        file.assignmentsWith(given).stream().filter(each -> each.layer() != Assignment.Layer.PHASE).toList());
     given.forEach((key, text) -> set.put(KeyNames.keyOf(key), text));
     set.keySet().removeIf(key -> key.startsWith(CommandSweep.PREFIX));
     file.sweep().keySet().forEach(key -> set.put(key, ""));

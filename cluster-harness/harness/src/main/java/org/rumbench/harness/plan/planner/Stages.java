@@ -6,7 +6,6 @@ import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.harness.plan.CommonRate;
-import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlanExtension;
@@ -67,13 +66,15 @@ final class Stages {
 
     // 3. Size and memory, either of which may follow from the other.
     deriveSizeAndMemory(point, listed, designs);
+    DeviceSettings.deriveBurst(point);
 
     // 4. The phases and their work.
     deriveWork(point);
     for (PlanExtension extension : PlanExtension.ALL) {
       deriveForStudy(point, extension);
     }
-    List<PhasePlan> phases = TracePhases.derive(point, running(point.current(), listed), showsTimings(point));
+    List<PhasePlan> running = PlanExtension.withoutOmitted(point.current(), listed);
+    List<PhasePlan> phases = TracePhases.derive(point, running, showsTimings(point));
 
     // 5. Threads, and the limits of the target.
     Concurrency.derive(point, phases, designs);
@@ -141,10 +142,6 @@ final class Stages {
       set.keySet().removeIf(key -> key.startsWith(KeyNames.ENGINE_PREFIX));
     }
     PlanExtension.ALL.forEach(each -> point.replace(Rule.EXTERNAL_TARGET, each.effective(point.current(), set)));
-  }
-
-  private static List<PhasePlan> running(Configuration settings, List<PhasePlan> listed) {
-    return PhaseLength.withoutSkipped(settings, PlanExtension.withoutOmitted(settings, listed));
   }
 
   boolean showsTimings(PointSettings point) {

@@ -19,6 +19,7 @@ import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PointSettings;
 import org.rumbench.harness.plan.Rule;
 import org.rumbench.harness.plan.TargetKind;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.storage.sim.DeviceModel;
 import org.rumbench.storage.sim.HostModel;
 
@@ -48,6 +49,12 @@ public final class DeviceSettings {
           + "0 gives the model and latencies of single-queue")
       .within(0, 3_600_000).onlyIf(DeviceSettings::isCloud, "device is not cloud");
 
+  private static final Key<Boolean> SCALES_BURST = bool("device.scaleBurst", false,
+      "shrink the burst of cloud with the data of a node below 1 GB, unless " + BURST + " is set; a whole burst "
+          + "would absorb every compaction of a small store").with(Key.Trait.SWITCH);
+  /// The data of a node from which the disk has its whole burst.
+  private static final double WHOLE_BURST_BYTES = 1e9;
+
   private static final String FILE_DEPTH = "device.writeBackDepth";
   /// Linux's throttle (`block/blk-wbt.c`) levels off at 3/16 of a device's queue, which has 31 requests on EBS.
   private static final int ASSUMED_DEPTH = 6;
@@ -75,6 +82,7 @@ public final class DeviceSettings {
       count("device.readIops", 0, "random 4 KiB reads per second" + PRESET).within(10, MAX_RATE),
       count("device.writeIops", 0, "random 4 KiB writes per second" + PRESET).within(10, MAX_RATE),
       BURST,
+      SCALES_BURST,
       decimal("device.latencyMicros", "0",
           "time added to each read that does not occupy the device" + PRESET).within(0, 1_000_000),
       decimal("device.writeLatencyMicros", "0",
@@ -201,5 +209,24 @@ public final class DeviceSettings {
     } else {
       point.derive(Rule.DEVICE, "link.slowShare", 0);
     }
+  }
+
+  /// Derives the burst of [#SCALES_BURST], once the records are known.
+  public static void deriveBurst(PointSettings point) {
+    Configuration settings = point.current();
+    if (SCALES_BURST.in(settings) && isCloud(settings) && BURST.isOn(settings)) {
+      point.derive(Rule.DEVICE, BURST.name(), scaledBurstMillis(settings));
+    }
+  }
+
+  /// The data of a node as a fraction of those with a whole burst, at most 1.
+  public static double scale(Configuration settings) {
+    double nodeBytes = WorkloadSettings.workload(settings).loadedBytes() / MemoryBudget.nodesPerCopy(settings);
+    return Math.min(1, nodeBytes / WHOLE_BURST_BYTES);
+  }
+
+  /// The burst of a model of that [#scale].
+  public static long scaledBurstMillis(Configuration settings) {
+    return Math.max(1, Math.round(BURST.in(settings) * scale(settings)));
   }
 }
