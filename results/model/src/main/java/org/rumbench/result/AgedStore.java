@@ -1,5 +1,6 @@
 package org.rumbench.result;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -7,6 +8,8 @@ import java.util.stream.Stream;
 public final class AgedStore {
   /// Amplification has settled once the data have been overwritten this many times.
   public static final int SETTLED_OVERWRITES = 3;
+  /// A store that only grows never settles, so its amplification is counted while inserts add this share of its data.
+  public static final double COUNTED_GROWTH = 0.5;
   /// Names the point that ages the first prepared store.
   public static final String AGEING_POINT = "ageing";
   /// Names the point that starts from it, in an experiment without named ones.
@@ -43,10 +46,27 @@ public final class AgedStore {
     return isPrepared(cell) || successful(cell.phase(Phase.LOAD).stream(), Set.of("UPDATE")) > 0;
   }
 
+  /// The share by which the counted inserts of a workload that hardly writes grew the data; empty for any other.
+  public static Optional<Double> countedGrowth(Cell cell) {
+    return Optional.ofNullable(cell.workload().method()).map(CellMethod::countedGrowth);
+  }
+
+  /// The scans that were counted over whole compaction cycles; empty if they met one shape of the tree.
+  public static Optional<ScanCycles> scanCycles(Cell cell) {
+    return cell.amplification(Layer.ENGINE, Phase.WARM_UP).map(Amplification::scanCycles);
+  }
+
   /// Whether the ageing has settled the store, but the workload then wrote too little for a write amplification.
   public static boolean hasFewWrites(Cell cell) {
     if (isPrepared(cell)) {
       return true;
+    }
+    if (countedGrowth(cell).orElse(0.0) >= COUNTED_GROWTH) {
+      return false;
+    }
+    CellMethod method = cell.workload().method();
+    if (method != null && scanCycles(cell).isPresent()) {
+      return method.countedOverwrites() == 0; // The bursts are not the workload's writes.
     }
     long enough = SETTLED_OVERWRITES * successful(cell.phase(Phase.LOAD).stream(), Set.of("INSERT"));
     if (enough == 0 || successful(cell.phase(Phase.LOAD).stream(), Set.of("UPDATE")) < enough) {

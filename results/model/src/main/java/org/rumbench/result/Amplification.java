@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param tableWrites update overhead without the commit log, of stores that do not count theirs; absent for all others.
 /// @param tableReads read overhead without memtables, of the same stores; absent for all others.
 /// @param steady the counted part of the window; only at the engines and the point warmUp, of an aged store.
+/// @param scanCycles the counted scans; only at the engines and the point warmUp, of an aged store that is scanned and
+///     hardly written.
 public record Amplification(
     Layer layer,
     String point,
@@ -23,14 +25,15 @@ public record Amplification(
     @Nullable MemoryOverhead memory,
     @Nullable TableWrites tableWrites,
     @Nullable TableReads tableReads,
-    @Nullable SteadyWindow steady) {
+    @Nullable SteadyWindow steady,
+    @Nullable ScanCycles scanCycles) {
 
   /// Without a steady window.
   public Amplification(
       Layer layer, String point, @Nullable WriteAmplification write, @Nullable ReadAmplification read,
       SpaceAmplification space, @Nullable MemoryOverhead memory, @Nullable TableWrites tableWrites,
       @Nullable TableReads tableReads) {
-    this(layer, point, write, read, space, memory, tableWrites, tableReads, null);
+    this(layer, point, write, read, space, memory, tableWrites, tableReads, null, null);
   }
 
   /// Point at the end of the last phase, background work still owed.
@@ -56,15 +59,20 @@ public record Amplification(
   public Amplification withSampled(@Nullable SampledSpace sampled) {
     return new Amplification(layer, point, write, read, new SpaceAmplification(space.allocatedBytes(),
         space.liveBytes(), space.indeterminateBytes(), space.allocatedOverLiveRatio(), sampled), memory, tableWrites,
-        tableReads, steady);
+        tableReads, steady, scanCycles);
+  }
+
+  /// Returns this with the scans that were counted between bursts of overwrites.
+  public Amplification withScanCycles(ScanCycles cycles) {
+    return new Amplification(layer, point, write, read, space, memory, tableWrites, tableReads, steady, cycles);
   }
 
   /// Returns this with the write amplification and the mean space of a steady window.
   public Amplification withSteady(SteadyWindow window, List<LedgerSection> ledger) {
     WriteAmplification steadyWrite =
         write == null ? null : write.withSteady(window, WriteAmplification.of(Layer.ENGINE, point, ledger));
-    Amplification result = new Amplification(
-        layer, point, steadyWrite, read, space, memory, tableWrites, tableReads, layer == Layer.ENGINE ? window : null);
+    Amplification result = new Amplification(layer, point, steadyWrite, read, space, memory, tableWrites, tableReads,
+        layer == Layer.ENGINE ? window : null, scanCycles);
     SampledSpace sampled = space.sampled();
     WindowBlock whole = window.whole();
     return sampled == null ? result : result.withSampled(new SampledSpace(

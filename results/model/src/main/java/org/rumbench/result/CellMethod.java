@@ -1,6 +1,7 @@
 package org.rumbench.result;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// How a cell was measured. Settings ask for a method, but workload, target and machine may rule out parts of it.
 ///
@@ -12,9 +13,12 @@ import java.util.List;
 /// @param jitWarmUpSeconds the limit of the phase jitWarmUp; 0 without it.
 /// @param hasIdlePriority whether background threads had idle priority in open loops.
 /// @param variedSettings the settings of the method that its point or sweep set.
+/// @param countedGrowth records that the counted writes were to add, per loaded record; only for a workload that hardly
+///     writes and only inserts, and absent in older runs.
 public record CellMethod(
     StoreRole store, double ageingOverwrites, double preconditioningOverwrites, double countedOverwrites,
-    boolean hasForcedFlushes, long jitWarmUpSeconds, boolean hasIdlePriority, List<String> variedSettings) {
+    boolean hasForcedFlushes, long jitWarmUpSeconds, boolean hasIdlePriority, List<String> variedSettings,
+    @Nullable Double countedGrowth) {
   /// Copies the list.
   public CellMethod {
     variedSettings = List.copyOf(variedSettings);

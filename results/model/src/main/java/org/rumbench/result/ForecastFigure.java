@@ -37,7 +37,8 @@ public record ForecastFigure(
       case SETTLED_SPACE -> settled.space().allocatedOverLiveRatio();
       case AVERAGE_SPACE -> space == null ? null : Ratio.of(space.averageBytes(), (double) settled.space().liveBytes());
       case PEAK_SPACE -> space == null ? null : Ratio.of(
-          Objects.requireNonNullElse(space.countedPeakBytes(), space.peakBytes()), settled.space().liveBytes());
+          Objects.requireNonNullElse(space.countedPeakBytes(), space.peakBytes()),
+          Objects.requireNonNullElse(space.liveAtPeakBytes(), settled.space().liveBytes()));
     };
   }
 }

@@ -108,8 +108,10 @@ public enum GoalFigure {
   private static @Nullable Double peakSpace(Cell cell) {
     SpaceUse space = cell.space();
     Long countedBytes = space == null ? null : space.countedPeakBytes();
-    if (countedBytes != null) {
-      return cell.comparable(Layer.ENGINE).map(each -> Ratio.of(countedBytes, each.space().liveBytes())).orElse(null);
+    if (space != null && countedBytes != null) {
+      return Optional.ofNullable(space.liveAtPeakBytes())
+          .or(() -> cell.comparable(Layer.ENGINE).map(each -> each.space().liveBytes()))
+          .map(liveBytes -> Ratio.of(countedBytes, liveBytes)).orElse(null);
     }
     return space == null
         ? null

@@ -11,23 +11,26 @@ import org.jspecify.annotations.Nullable;
 /// @param averageBytes mean of the means of the timeline's rows.
 /// @param burstBytes at the end of the last phase.
 /// @param settledBytes after draining.
-/// @param countedPeakBytes largest sample in the window of the mean space; only in a run without timings, where it
-///     gives the peak space amplification.
+/// @param countedPeakBytes largest sample in the window of the mean space; it gives the peak space amplification
+///     in a run without timings, and for a workload that hardly writes to an aged or growing store.
+/// @param liveAtPeakBytes live bytes of all copies at that sample; only for a growing store, whose largest sample is
+///     the one with the most space per live byte.
 public record SpaceUse(
     long peakBytes,
     double averageBytes,
     long burstBytes,
     long settledBytes,
-    @Nullable Long countedPeakBytes) {
+    @Nullable Long countedPeakBytes,
+    @Nullable Long liveAtPeakBytes) {
 
   /// Of a run with timings.
   public SpaceUse(long peakBytes, double averageBytes, long burstBytes, long settledBytes) {
-    this(peakBytes, averageBytes, burstBytes, settledBytes, null);
+    this(peakBytes, averageBytes, burstBytes, settledBytes, null, null);
   }
 
   /// The same with the peak of the counted window.
-  public SpaceUse withCountedPeak(long bytes) {
-    return new SpaceUse(peakBytes, averageBytes, burstBytes, settledBytes, bytes);
+  public SpaceUse withCountedPeak(long bytes, @Nullable Long liveBytes) {
+    return new SpaceUse(peakBytes, averageBytes, burstBytes, settledBytes, bytes, liveBytes);
   }
 
   /// Returns the space used by a cell according to its timeline rows; other rows are passed over.

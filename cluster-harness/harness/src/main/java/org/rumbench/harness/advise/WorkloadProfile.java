@@ -55,7 +55,7 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
   }
 
   Traffic traffic(long records, double memoryBytes) {
-    List<CellScript.Step> steps = script.steps(Kind.COUNTED, Kind.READS);
+    List<CellScript.Step> steps = script.steps(Kind.COUNTED, Kind.READS, Kind.SCANS);
     double operations = scale(records)
         * (writeShare() > 0 ? CellScript.writes(steps) / writeShare() : (double) CellScript.operations(steps));
     if (isLongRun && writeShare() == 0) {

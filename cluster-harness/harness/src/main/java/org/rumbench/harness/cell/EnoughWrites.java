@@ -32,6 +32,9 @@ final class EnoughWrites {
   /// The mark on what was written after loading, where it is due: by the warm-up, or by all phases where there was
   /// none.
   static Optional<Mark> mark(List<PhaseResult> results, WorkloadSpec spec, CellScript script) {
+    if (script.countedGrowth() > 0) {
+      return tooLittleGrowth(script.countedGrowth());
+    }
     List<PhaseResult> after = results.subList(1, results.size());
     List<PhaseResult> warmUp = after.stream().filter(each -> each.phase().name().equals(Phase.WARM_UP)).toList();
     boolean isWarmedUp = !warmUp.isEmpty();
@@ -52,6 +55,15 @@ final class EnoughWrites {
         : Optional.of(new Mark(MarkKind.UNSETTLED, MarkCause.UNEQUAL_WRITES,
             "amplification: phase " + timed.getFirst().phase().name()
                 + " ended by time, so a faster design wrote more; limit it by operations, and allow enough seconds"));
+  }
+
+  /// More inserts would only measure a larger store, so a fixed growth is enough.
+  private static Optional<Mark> tooLittleGrowth(double growth) {
+    String reason = String.format(Locale.ROOT,
+        "amplification: its phase grew the data by %.0f %%, less than %.0f %%; set workload.overwrites to %s",
+        100 * growth, 100 * AgedStore.COUNTED_GROWTH, AgedStore.COUNTED_GROWTH);
+    return Optional.of(new Mark(MarkKind.UNSETTLED, MarkCause.TOO_FEW_WRITES, reason))
+        .filter(_ -> growth < AgedStore.COUNTED_GROWTH);
   }
 
   private static String remedy(CellScript script, WorkloadSpec spec) {

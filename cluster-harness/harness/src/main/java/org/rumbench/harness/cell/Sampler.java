@@ -59,6 +59,13 @@ final class Sampler implements AutoCloseable {
   /// A pause of a node's JVM, or of this one if `node` is empty, in seconds since the begin of the cell.
   record GcPause(String phase, String node, double beginSeconds, double endSeconds) {}
 
+  /// The allocated and the live bytes of one sample.
+  record Peak(long allocatedBytes, long liveBytes) {
+    double ratio() {
+      return allocatedBytes / (double) Math.max(1, liveBytes);
+    }
+  }
+
   private static final double BORDER_SECONDS = 0.05;
 
   private final MeasuredTarget target;
@@ -76,6 +83,7 @@ final class Sampler implements AutoCloseable {
   private @Nullable SpaceMeter meter;
   private boolean isMeanOfPauses;
   private long meteredPeakBytes;
+  private Peak relativePeak = new Peak(0, 0);
   private volatile boolean isSpaceDue;
 
   /// Starts with no phase; `startNanos` is when the cell began.
@@ -164,12 +172,19 @@ final class Sampler implements AutoCloseable {
   private void meterPeak(long spaceBytes) {
     if (meter != null) {
       meteredPeakBytes = Math.max(meteredPeakBytes, spaceBytes);
+      Peak now = new Peak(spaceBytes, meter.liveBytes());
+      relativePeak = now.ratio() > relativePeak.ratio() ? now : relativePeak;
     }
   }
 
   /// The most allocated bytes between [#openSpace] and [#closeSpace].
   synchronized long meteredPeakBytes() {
     return meteredPeakBytes;
+  }
+
+  /// The sample of that window with the most allocated bytes per live byte.
+  synchronized Peak relativePeak() {
+    return relativePeak;
   }
 
   private synchronized void onTick() {

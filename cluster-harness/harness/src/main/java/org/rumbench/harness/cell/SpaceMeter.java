@@ -81,8 +81,7 @@ final class SpaceMeter implements OperationObserver {
         ioBytes += row.issuedBytes() + (row.purpose().kind() == IoPurpose.Kind.REORGANISE ? row.transferredBytes() : 0);
       }
     }
-    Sample now = new Sample(
-        writes.get(), used, reserved, copies * liveBytes.extent().highBytes(), Overheads.debt(nodes));
+    Sample now = new Sample(writes.get(), used, reserved, liveBytes(), Overheads.debt(nodes));
     // An external store may not have answered at the start.
     Sample before = last == null ? new Sample(0, used, now.reservedBytes, now.liveBytes, 0) : last;
     double halfWidth = (now.writes - before.writes) / 2.0;
@@ -98,6 +97,11 @@ final class SpaceMeter implements OperationObserver {
     }
     samples++;
     last = now;
+  }
+
+  /// The live bytes of all copies, now.
+  long liveBytes() {
+    return copies * liveBytes.extent().highBytes();
   }
 
   /// Ends the window; null without a sample. The mean of a window without writes is its last sample.

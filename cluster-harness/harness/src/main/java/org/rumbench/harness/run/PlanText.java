@@ -392,9 +392,13 @@ public final class PlanText {
     }
     long uncounted = CellScript.operations(script.steps(CellScript.Kind.PRECONDITIONING));
     long operations = CellScript.operations(script.warmUp()) - uncounted;
+    int stretches = script.steps(CellScript.Kind.SCANS).size();
+    long growthPercent = Math.round(100 * script.countedGrowth());
     return operations == 0 ? "" : String.format(Locale.ROOT, "%,d operations, the same for every design", operations)
         + (uncounted == 0 ? "" : ", after " + counted(uncounted, "uncounted overwrite"))
         + (uncounted == 0 && script.load().size() == 1 ? ", on a fresh store" : "")
+        + (growthPercent == 0 ? "" : ", whose counted inserts grow the data by " + growthPercent + " %")
+        + (stretches == 0 ? "" : ", with scans counted after each of " + stretches + " bursts of overwrites")
         + (script.forcesFlushes() ? ", with forced flushes" : "")
         + (script.warmUpInFlight() == script.inFlight() ? "" : ", " + Concurrency.requests(script.warmUpInFlight()));
   }

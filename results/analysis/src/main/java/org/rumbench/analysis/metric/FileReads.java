@@ -14,8 +14,10 @@ import org.rumbench.result.LedgerRow;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
+import org.rumbench.result.Ratio;
 import org.rumbench.result.ReadAmplification;
 import org.rumbench.result.RollUp;
+import org.rumbench.result.ScanCycles;
 import org.rumbench.result.SteadyWindow;
 import org.rumbench.result.WriteAmplification;
 
@@ -43,11 +45,21 @@ public final class FileReads {
         .mapToDouble(sum -> sum / (double) read.pointReads()).findFirst();
   }
 
-  /// A count of the ledger per scan of the client, over the same window; empty without any, or unless [#countScans].
-  static OptionalDouble perScan(Cell cell, ToLongFunction<LedgerRow> count) {
+  /// File reads per scan of the client, over its cycles or else the same window; empty without any scan, or unless
+  /// [#countScans].
+  static OptionalDouble perScan(Cell cell) {
+    return perScan(cell, LedgerRow::readCalls, ScanCycles::readCalls);
+  }
+
+  private static OptionalDouble perScan(
+      Cell cell, ToLongFunction<LedgerRow> count, ToLongFunction<ScanCycles> countInCycles) {
     Amplification window = cell.comparable(Layer.ENGINE).orElse(null);
     if (window == null || !countScans(cell)) {
       return OptionalDouble.empty();
+    }
+    ScanCycles cycles = window.scanCycles();
+    if (cycles != null && !lackPurpose(cell)) {
+      return CellValues.optional(Ratio.of(countInCycles.applyAsLong(cycles), cycles.scans()));
     }
     long scans = cell.phases().stream()
         .filter(phase -> !phase.name().equals(Phase.LOAD))
@@ -66,13 +78,15 @@ public final class FileReads {
 
   /// As [#perScan] for bytes; empty if they may lack the alignment of direct reads.
   static OptionalDouble bytesPerScan(Cell cell) {
-    return omitAlignment(cell) ? OptionalDouble.empty() : perScan(cell, LedgerRow::readRequestedBytes);
+    return omitAlignment(cell)
+        ? OptionalDouble.empty()
+        : perScan(cell, LedgerRow::readRequestedBytes, ScanCycles::readRequestedBytes);
   }
 
   /// File reads per scan of one replica, as those of a get are; empty for a cluster that did not count its replicas'
   /// scans. Only measured phases count them, and a client's scan asks as many replicas in every phase.
   static OptionalDouble perReplicaScan(Cell cell) {
-    OptionalDouble reads = perScan(cell, LedgerRow::readCalls);
+    OptionalDouble reads = perScan(cell);
     if (reads.isEmpty() || cell.comparable(Layer.CLUSTER).isEmpty()) {
       return reads;
     }

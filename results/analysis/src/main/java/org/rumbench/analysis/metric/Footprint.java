@@ -152,7 +152,15 @@ public final class Footprint {
     long fresh = cells.stream().filter(cell -> cell.steadyWindow().isEmpty() && !AgedStore.isAged(cell)).count();
     String state = fresh == 0 ? "" : (fresh == cells.size() ? "," : ", partly") + " counted from a fresh load";
     return sizes(cells, Metric.DATA_PER_NODE::of)
-        .map(size -> "Data: " + size + " per node" + state + ".");
+        .map(size -> "Data: " + size + " per node" + state + "." + growth(run).map(text -> " " + text).orElse(""));
+  }
+
+  /// Over which growth the workloads that insert were counted, as a sentence; empty without any.
+  public static Optional<String> growth(RunRecord run) {
+    Function<Cell, OptionalDouble> percent =
+        cell -> CellValues.optional(AgedStore.countedGrowth(cell).map(share -> 100 * share).orElse(null));
+    return range(run.cells(), percent, value -> Long.toString(Math.round(value)))
+        .map(text -> "Inserts were counted while they grew the data by " + text + " %.");
   }
 
   /// Whether the experiment asked for equal memory and direct reads, which it may not have got.

@@ -295,7 +295,7 @@ public final class Metric {
   /// Reads of files by a scan, on all replicas; what memory answers costs none.
   public static final Metric SCAN_FILE_READS = core("scan-file-reads", MetricFamily.SCAN_READS,
       "Read amplification, engine: file reads per scan", "per scan", LOWER, COUNT,
-      cell -> FileReads.perScan(cell, LedgerRow::readCalls));
+      FileReads::perScan);
   /// File bytes read by a scan.
   public static final Metric SCAN_FILE_BYTES = core("scan-file-bytes", MetricFamily.SCAN_BYTES,
       "Read amplification, engine: file bytes per scan", "B", LOWER, COUNT,

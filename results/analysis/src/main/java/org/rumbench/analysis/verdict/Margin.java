@@ -46,7 +46,7 @@ public record Margin(double fraction, double negligible) {
   static Margin ofSeeds(Metric metric, List<CellSummary> pair) {
     boolean isSimulated = pair.stream().allMatch(each -> each.shown().isSimulated());
     if (metric.isTimed()) {
-      return new Margin(isSimulated ? ofSimulatedTime(metric, pair) : NONE, 0);
+      return new Margin(isSimulated ? Math.max(ofSimulatedTime(metric, pair), ofTimedScans(pair)) : NONE, 0);
     }
     if (!isSimulated && metric.family().has(Trait.SET_BY_ONE_COMPACTION)) {
       return new Margin(NONE, 0);
@@ -60,10 +60,16 @@ public record Margin(double fraction, double negligible) {
         .anyMatch(mib -> mib < SMALL_STORE_MIB);
   }
 
-  /// A scan reads every sorted run, and a store that is hardly written keeps those that its ageing happened to leave.
+  /// A scan reads every sorted run, and a store that is hardly written keeps those that its last writes left.
   private static boolean isOfOneTreeShape(Metric metric, List<CellSummary> pair) {
     return pair.stream().map(CellSummary::shown)
-        .anyMatch(cell -> AgedStore.hasFewWrites(cell) && metric.family().isOfScans(cell));
+        .filter(cell -> metric.family().isOfScans(cell) && AgedStore.scanCycles(cell).isEmpty())
+        .anyMatch(cell -> AgedStore.hasFewWrites(cell) || AgedStore.countedGrowth(cell).isPresent());
+  }
+
+  /// The timed phases meet only the shape that the last burst left.
+  private static double ofTimedScans(List<CellSummary> pair) {
+    return pair.stream().anyMatch(each -> AgedStore.scanCycles(each.shown()).isPresent()) ? 1 : 0;
   }
 
   private static double ofCount(Metric metric, List<CellSummary> pair) {

@@ -29,7 +29,8 @@ public final class MethodKeys {
   public static final Key<Double> OVERWRITES = Key.decimal("workload.overwrites", "3",
       "counted writes of the amplification phase, as a multiple of the data set; equal for every design; "
           + "more narrow the intervals; 0: no such phase. Skipped if the first phase is limited by "
-          + "operations. Unless set, at least 4 for a prepared store");
+          + "operations. Unless set, at least 4 for a prepared store, and 0.5 for the inserts of YCSB D and E after "
+          + "workload.ageing");
   public static final Key<Long> COUNTED_OPERATIONS = Key.count("workload.countedOperations", 0,
       "operations of the amplification phase, in place of those that follow from workload.overwrites, unless that is "
           + "0; 0: off").with(Key.Trait.SWITCH);
@@ -119,6 +120,10 @@ public final class MethodKeys {
     if ((isSharp || isAuto) && !hasExternalTarget && gainsFromLength(settings)) {
       derived.put(OVERWRITES.name(), Long.toString(isSharp ? SHARP_OVERWRITES : autoOverwrites(settings)));
     }
+    if (AGEING.isOn(settings) && !TraceSettings.isOn(settings)
+        && WriteMix.growsSlowly(WorkloadSettings.workload(settings))) {
+      derived.put(OVERWRITES.name(), Double.toString(AgedStore.COUNTED_GROWTH));
+    }
     if (FIT_WARM_UP.in(settings) && !TraceSettings.isOn(settings)) {
       derived.putAll(fitted(settings));
     }
@@ -132,18 +137,21 @@ public final class MethodKeys {
     return Math.max(AgedStore.SETTLED_OVERWRITES, Math.min(AUTO_OVERWRITES.in(settings), affordable));
   }
 
-  /// Reads alone would leave the store fresh, and the usual number of inserts would multiply its data. A scan costs as
-  /// much as dozens of gets.
+  /// Reads alone would leave the store fresh, and the usual number of inserts would multiply its data.
   private static Map<String, String> fitted(Configuration settings) {
     WorkloadSpec spec = WorkloadSettings.workload(settings);
     OperationMix mix = spec.mix();
     if (!WriteMix.hasFewWrites(mix) || WriteMix.mostlyOverwrites(spec)) {
       return Map.of();
     }
-    if (WriteMix.writeShare(mix) == 0 || AGEING.isOn(settings)) {
-      return Map.of(AGEING.name(), "3", PRECONDITIONING.name(), "0", OVERWRITES.name(), mix.scan() > 0 ? "0.1" : "2");
+    if (WriteMix.writeShare(mix) == 0) {
+      // Scans need the full length for their cycles, unless forced flushes rule those out.
+      String ofScans = MethodChoice.forcesFlushes(settings) ? "0.1" : "3";
+      return Map.of(AGEING.name(), "3", PRECONDITIONING.name(), "0", OVERWRITES.name(), mix.scan() > 0 ? ofScans : "2");
     }
-    return mix.netInserts(spec.queue().deleteBatch()) > 0 ? Map.of(OVERWRITES.name(), "0.5") : Map.of();
+    return mix.netInserts(spec.queue().deleteBatch()) > 0
+        ? Map.of(OVERWRITES.name(), Double.toString(AgedStore.COUNTED_GROWTH))
+        : Map.of();
   }
 
   private static boolean gainsFromLength(Configuration settings) {
@@ -151,7 +159,6 @@ public final class MethodKeys {
       return false;
     }
     WorkloadSpec spec = WorkloadSettings.workload(settings);
-    boolean isOnlyRead = WriteMix.hasFewWrites(spec.mix()) && AGEING.isOn(settings);
-    return WriteMix.mostlyOverwrites(spec) && spec.mix().insert() + spec.mix().delete() == 0 && !isOnlyRead;
+    return WriteMix.mostlyOverwrites(spec) && spec.mix().insert() + spec.mix().delete() == 0;
   }
 }

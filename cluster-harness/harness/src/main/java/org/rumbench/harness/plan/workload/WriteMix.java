@@ -24,6 +24,13 @@ public final class WriteMix {
         && spec.requests().distribution() != RequestDistribution.SEQUENTIAL;
   }
 
+  /// Whether it hardly writes, and each write adds a record for good, as in YCSB D and E.
+  public static boolean growsSlowly(WorkloadSpec spec) {
+    OperationMix mix = spec.mix();
+    boolean onlyInserts = mix.insert() > 0 && mix.update() + mix.readModifyWrite() + mix.delete() == 0;
+    return onlyInserts && hasFewWrites(mix) && !spec.hasTtls();
+  }
+
   /// The fraction of the operations that write a record.
   public static double writeShare(OperationMix mix) {
     return mix.shareOf(OperationType.UPDATE) + mix.shareOf(OperationType.INSERT)
