@@ -58,6 +58,12 @@ final class CompactionPauses implements AutoCloseable {
     resume();
   }
 
+  /// Drops the pauses that are still planned.
+  void cancel() {
+    leftPauses = 0;
+    resume();
+  }
+
   boolean isDue() {
     return driver.isPaused();
   }

@@ -101,7 +101,8 @@ class SteadyStateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"workload.ageing=0", "workload.ageing=3 workload.spec=b", "workload.spec=d", HOT_KEYS})
+  @ValueSource(strings = {
+    "workload.ageing=0", "workload.ageing=3 workload.spec=b workload.overwrites=1", "workload.spec=d", HOT_KEYS})
   void aFreshHardlyWrittenOrGrowingStoreHasNoInterval(String settings) throws IOException {
     Cell cell = run(settings);
 

@@ -65,7 +65,7 @@ class WarmUpTest {
   void theHeapIsCheckedForTheInsertsOfAnAgedStore() {
     assertThatThrownBy(() -> script(Map.of(
         "workload.spec", "d", "workload.ageing", "3", "workload.records", "10000000", "jvm.heapMiB", "128")))
-        .hasMessageContaining("13,060,000 records");
+        .hasMessageContaining("15,355,000 records");
   }
 
   /// The seconds that are paced while a compiler works for `busySeconds`, at 1,000 op/s in the closed loop.

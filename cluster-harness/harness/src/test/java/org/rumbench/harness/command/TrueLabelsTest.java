@@ -26,6 +26,7 @@ import org.rumbench.harness.plan.experiment.ExperimentPoint;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
+import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.Goal;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
@@ -127,7 +128,8 @@ class TrueLabelsTest {
 
   @Test
   void dataThatGrowOrDifferUnaskedAreNamed() {
-    assertThat(plan("tour", Map.of("workload.spec", "d")).notices()).anyMatch(line -> line.contains("to 1.5 times"));
+    assertThat(PlanText.lines(plan("tour", Map.of("workload.spec", "d"))))
+        .anyMatch(line -> line.contains("inserts grow the data by 51 %"));
     assertThat(plan("ycsb-suite", Map.of()).notices()).noneMatch(line -> line.contains("grow the data"));
     assertThat(plan("block-alignment", Map.of(RECORDS, "5000")).notices())
         .anyMatch(line -> line.contains("also changes the size of the data"));

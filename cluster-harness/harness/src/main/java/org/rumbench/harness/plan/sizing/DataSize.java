@@ -155,7 +155,8 @@ public final class DataSize {
           cachedData(design, point.configuration()).ifPresent(reason -> notices.add(design + ": " + reason)));
       WorkloadSpec spec = point.workload();
       double growth = point.script().growth(spec);
-      if (1 + growth > MAX_SIZE_RATIO && !spec.hasTtls()) {
+      // The plan states a counted growth with the amplification phase.
+      if (1 + growth > MAX_SIZE_RATIO && !spec.hasTtls() && point.script().countedGrowth() == 0) {
         notices.add(String.format(Locale.ROOT,
             "the counted inserts grow the data to %.1f times the loaded size; %s lowers that",
             1 + growth, MethodKeys.OVERWRITES));
