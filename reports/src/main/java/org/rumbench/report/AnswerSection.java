@@ -11,6 +11,8 @@ import org.rumbench.analysis.answer.RunFinding;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.answer.Unfinished;
+import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.LoadInterval;
 import org.rumbench.analysis.metric.Metric;
@@ -64,7 +66,8 @@ final class AnswerSection {
       return new Parts(first, "");
     }
     RunFinding finding = new RunFinding(view.run());
-    boolean hasChart = view.points().size() > 1 || answer.chart() != null;
+    ValueTable byWorkload = answer.byWorkload();
+    boolean hasChart = byWorkload == null && (view.points().size() > 1 || answer.chart() != null);
     List<Metric> charted = hasChart ? answer.metrics() : List.of();
     List<Metric> rest = Stream.concat(answer.metrics().stream(), Headlines.of(view.run()).stream()).distinct()
         .filter(metric -> !charted.contains(metric) && (view.run().experiment().showsTimings() || !metric.isTimed()))
@@ -84,29 +87,31 @@ final class AnswerSection {
       view.figures().markLastAsAnswer();
     }
     String template = "";
-    if (isTableFirst) {
+    if (byWorkload != null) {
+      template = keepWorkloads(whole, view, heading, answer, byWorkload);
+    } else if (isTableFirst) {
       template = keepScreen(view, heading, answer, table::draw, table.caption(), isChartFirst,
           simulation.filter(TailSimulation::hasTable));
     } else if (!chart.isEmpty()) {
       template = keepScreen(view, heading, answer, answer.chart() == null
-          ? width -> Legend.above(picture(view, cards).draw(width), cards.legend())
+          ? width -> Legend.above(picture(cards).draw(width), cards.legend())
           : view.figures().last(), String.join(" ", finding.conditions()), isChartFirst, Optional.empty());
     }
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> {
       view.figures().keep(
           "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card);
-      if (answer.chart() == null && answer.metrics().contains(metric)) {
+      if (byWorkload == null && answer.chart() == null && answer.metrics().contains(metric)) {
         view.figures().markLastAsAnswer();
       }
     }));
     String question = view.run().experiment().question();
     if (cards.cards().size() > 1 && isOfRates(answer)) {
-      view.figures().keep("throughput and tails", question, COLUMN_WIDTH, cards.legend(), picture(view, cards));
+      view.figures().keep("throughput and tails", question, COLUMN_WIDTH, cards.legend(), picture(cards));
     }
     if (cards.cards().size() > 1 && isScoreboard(cards)) {
       List<String> notes = List.of(Warning.line(answer.warnings()));
       view.figures().keep("scoreboard", question, COLUMN_WIDTH, List.of(), width -> screen(view, heading,
-          part(List.of(), answer.sentences(), notes, picture(view, cards).draw(width - 2 * MARGIN))));
+          part(List.of(), answer.sentences(), notes, picture(cards).draw(width - 2 * MARGIN))));
     }
     ratios.cards().values().forEach(card -> view.figures().keep(card.title(), List.of(), card));
 
@@ -115,8 +120,10 @@ final class AnswerSection {
     // The only default of a what-if is the first row of its variants.
     boolean isTableOpen = isTableFirst && !isOneDefault(view);
     String open = isTableOpen ? table.html() : "";
-    String measured = (isChartFirst ? chart + text(answer, advice) + open : text(answer, advice) + open + chart)
-        + (isTableFirst ? "" : belowChart(answer, cards, table));
+    String measured = byWorkload != null
+        ? html(answer, byWorkload)
+        : (isChartFirst ? chart + text(answer, advice) + open : text(answer, advice) + open + chart)
+            + (isTableFirst ? "" : belowChart(answer, cards, table));
     String first = "<section id=\"answer\">\n"
         + simulation.map(each -> SimulatedSection.beside(measured, view, each)).orElse(measured)
         + next
@@ -132,6 +139,24 @@ final class AnswerSection {
     String place = step.isResume() ? " (outside results/runs, give the run's directory instead of its name)" : "";
     return "<p class=\"note next\">%s <code>%s</code>%s</p>\n"
         .formatted(Text.escape(step.lead("")), Text.escape(step.command()), place);
+  }
+
+  private static String html(RunAnswer answer, ValueTable table) {
+    return sentences(answer) + new TableFigure(table).html()
+        + Page.paragraph("note", (table.caption(TableFigure.MARK) + " " + answer.details()).strip())
+        + WarningLine.html(answer.warnings());
+  }
+
+  /// Registers the table as a slide, and then does as [#keepScreen].
+  private static String keepWorkloads(RunRecord whole, View view, String heading, RunAnswer answer, ValueTable table) {
+    TableFigure figure = new TableFigure(table);
+    String question = view.run().experiment().question();
+    String legend = table.caption(TableFigure.MARK);
+    String caption = legend + " " + TableExport.conditions(whole, answer);
+    view.figures().keep("table", question + " " + legend, TableFigure.SLIDE, List.of(),
+        width -> figure.slide(question, caption, width));
+    view.figures().markLastAsAnswer();
+    return keepScreen(view, heading, answer, width -> figure.draw(width, 0), legend, false, Optional.empty());
   }
 
   private static String belowChart(RunAnswer answer, AnswerCards cards, BarTable table) {
@@ -177,9 +202,12 @@ final class AnswerSection {
   }
 
   private static String text(RunAnswer answer, String advice) {
-    return answer.sentences().stream().map(line -> Page.paragraph("answer", line)).collect(Collectors.joining())
-        + advice + Page.paragraph("note", answer.details())
+    return sentences(answer) + advice + Page.paragraph("note", answer.details())
         + WarningLine.html(answer.warnings());
+  }
+
+  private static String sentences(RunAnswer answer) {
+    return answer.sentences().stream().map(line -> Page.paragraph("answer", line)).collect(Collectors.joining());
   }
 
   private static String figure(View view, RunAnswer answer, AnswerCards cards) {
@@ -192,13 +220,17 @@ final class AnswerSection {
     List<Metric> curves =
         cards.cards().keySet().stream().filter(metric -> cards.cards().get(metric) instanceof CurveCard).toList();
     List<Figures.Key> legend = WarningLegend.append(cards.legend(), view.summaries(), curves);
-    return cards.cards().isEmpty() ? "" : view.figures().plain(legend, picture(view, cards), cards.table());
+    return cards.cards().isEmpty() ? "" : view.figures().plain(legend, picture(cards), cards.table());
   }
 
-  private static Chart picture(View view, AnswerCards cards) {
-    return isScoreboard(cards)
-        ? new Scoreboard(view, cards)
-        : new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()))::draw;
+  private static Chart picture(AnswerCards cards) {
+    AnswerPicture picture = new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()));
+    if (!isScoreboard(cards)) {
+      return picture::draw;
+    }
+    String caption =
+        GridCards.CAPTION + DrainedThroughput.note(List.copyOf(cards.cards().keySet())).map(" "::concat).orElse("");
+    return width -> picture.draw(width).above(words(List.of(), List.of(), List.of(caption), width), GAP);
   }
 
   /// The run, its question and what ran, above `content`, on paper with a margin.
@@ -225,7 +257,7 @@ final class AnswerSection {
     return words(headings, lead, notes, picture.width()).above(picture, GAP);
   }
 
-  private static Svg words(List<String> headings, List<String> lead, List<String> notes, double width) {
+  static Svg words(List<String> headings, List<String> lead, List<String> notes, double width) {
     List<Line> lines = new ArrayList<>();
     headings.forEach(each -> add(lines, "question", each, width / 1.8, 27));
     lead.forEach(each -> add(lines, "answer", each, width / 1.35, 24));

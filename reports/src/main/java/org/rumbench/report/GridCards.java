@@ -10,8 +10,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.DoubleStream;
-import org.rumbench.analysis.answer.AnswerTable;
-import org.rumbench.analysis.answer.SuiteMean;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
@@ -35,6 +33,10 @@ import org.rumbench.result.Phase;
 
 /// The scoreboard of a run with named points: for each metric a grid of points by designs.
 final class GridCards {
+  /// How to read the grids.
+  static final String CAPTION = "Ratios are to the best compared value of each row, and a darker shade is worse; "
+      + "* marks a warning, and " + Placing.LEGEND;
+
   private static final String NO_REASON = "–";
   /// A smaller ratio to the best is not shaded.
   private static final double MIN_SHADED_RATIO = 1.1;
@@ -64,51 +66,7 @@ final class GridCards {
             new GridCard(Headlines.title(metric), AnswerCards.unit(view, metric), view.designs(), grids.rows(metric)));
       }
     }
-    for (SuiteMean mean : SuiteMean.of(view.run(), List.copyOf(cards.keySet()))) {
-      view.designs().forEach(design -> table.row(design + " (" + SuiteMean.LABEL + ")",
-          List.of(Headlines.title(mean.metric()) + ", ratio to the best", grids.entry(mean, design).tip(), "")));
-    }
     return new AnswerCards(cards, List.of(), table);
-  }
-
-  /// The means of a suite, and its first rows of write and space amplification; empty for other runs.
-  static Optional<GridCard> summary(View view, List<Metric> metrics, List<SuiteMean> means) {
-    if (means.isEmpty()) {
-      return Optional.empty();
-    }
-    GridCards grids = new GridCards(view);
-    List<GridCard.Row> rows = new ArrayList<>();
-    for (SuiteMean mean : means) {
-      rows.add(new GridCard.Row(AnswerTable.column(mean.metric()).name(),
-          view.designs().stream().map(design -> grids.entry(mean, design)).toList()));
-    }
-    String point = "";
-    for (Metric metric : metrics.stream().filter(OF_WRITES::contains).toList()) {
-      for (GridCard.Row first : grids.rows(metric).stream().limit(1).toList()) {
-        rows.add(new GridCard.Row(AnswerTable.column(metric).name(), first.entries()));
-        point = "; amplification: " + first.name();
-      }
-    }
-    String binding = Headlines.hasBinding(view.summaries(), metrics) ? " (RocksDB: Java binding)" : "";
-    return Optional.of(new GridCard(
-        "Summary" + binding, "timings: ratio to the best, without scans" + point, view.designs(), rows));
-  }
-
-  private GridCard.Entry entry(SuiteMean mean, String design) {
-    String style = Svg.design(view.style(design));
-    SuiteMean.Entry own = mean.entries().stream().filter(each -> each.design().equals(design)).findFirst().orElse(null);
-    if (own == null) {
-      return GridCard.Entry.missing(style, NO_REASON);
-    }
-    if (!mean.isCompared(own)) {
-      return GridCard.Entry.missing(style, Placing.Kind.NOT_COMPARED.words());
-    }
-    Placing placing = mean.placing(own);
-    String words = placing.kind().words();
-    return new GridCard.Entry(style, mean.factor(own), mean.text(own), placing.kind().brief(),
-        (mean.text(own) + " " + words + " " + placing.interval()).strip(), mean.isBest(own),
-        loss(mean.metric(), own.ratio(),
-            mean.entries().stream().filter(mean::isCompared).mapToDouble(SuiteMean.Entry::ratio)));
   }
 
   /// The shade follows the compared values alone, so a worse one is never lighter.

@@ -20,6 +20,7 @@ import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.PreparedMetrics;
 import org.rumbench.analysis.statistics.MedianInterval;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.report.draw.ColumnWidth;
@@ -125,7 +126,8 @@ public final class ReportPage {
     Figures figures = drawn(run, studies);
     SequencedMap<String, String> files = figures.files(column);
     String conditions = new Subtitle(VariantCells.defaults(run.record())).sentences();
-    files.putAll(figures.companions(whiskers(run.record()), conditions + " Rumbench run " + run.record().id()
+    files.putAll(figures.companions(whiskers(run.record()), conditions + PreparedMetrics.sentence(run.record())
+        + " Rumbench run " + run.record().id()
         + (run.record().cells().stream().anyMatch(Cell::hasEmulatedDisk) ? ", on an emulated disk" : "")
         + (run.record().cells().stream().anyMatch(Cell::isSimulated) ? ", simulated." : ".")));
     return new Export(files, figures.answer());

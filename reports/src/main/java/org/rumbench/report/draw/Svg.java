@@ -149,6 +149,21 @@ public final class Svg {
     return this;
   }
 
+  /// Draws centred text within `room`, of whose `parts` every second one stands out.
+  public Svg mixedLabel(String style, double x, double y, List<String> parts, double room) {
+    double natural = Text.width(String.join("", parts)) * letters(style);
+    double scale = Math.clamp(Math.floor(100 * room / natural) / 100, 0.01, 1);
+    text.append("<text class=\"").append(style).append(scale < 1 ? "\" transform=\"scale(" + scale + " 1)" : "")
+        .append("\" x=\"").append(Text.coordinate(x / scale)).append("\" y=\"").append(Text.coordinate(y))
+        .append("\" text-anchor=\"middle\">");
+    for (int index = 0; index < parts.size(); index++) {
+      String part = Text.escape(parts.get(index));
+      text.append(index % 2 == 0 ? part : "<tspan class=\"leading\">" + part + "</tspan>");
+    }
+    text.append("</text>\n");
+    return this;
+  }
+
   /// How much larger the letters of a style are than the usual ones.
   private static double letters(String style) {
     return switch (style.split(" ", 2)[0]) {

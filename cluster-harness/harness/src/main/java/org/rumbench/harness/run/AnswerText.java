@@ -11,6 +11,7 @@ import org.rumbench.analysis.answer.AnswerTable;
 import org.rumbench.analysis.answer.AnswerTable.Column;
 import org.rumbench.analysis.answer.AnswerTable.Entry;
 import org.rumbench.analysis.answer.AnswerTable.Row;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.verdict.Placing;
@@ -46,6 +47,23 @@ final class AnswerText {
     List<String> caption = new ArrayList<>(briefCaption(table, text));
     caption.removeAll(briefCaption(first, byPoint(first, true)));
     return withCaption(text, String.join(" ", caption));
+  }
+
+  /// Brackets mark the leading values. The title of a group has a line of its own, and widens no column.
+  static String byWorkload(ValueTable table) {
+    List<List<String>> lines = new ArrayList<>(List.of(line("", table.columns().stream().map(name -> " " + name))));
+    for (ValueTable.Group group : table.groups()) {
+      group.rows().forEach(row -> lines.add(line(INDENT + row.name(), row.fields().stream()
+          .map(field -> field.text(words -> words, value -> "[" + value + "]"))
+          .map(text -> text.startsWith("[") ? text : " " + text))));
+    }
+    List<String> text = new ArrayList<>(TextTable.render(lines, Integer.MAX_VALUE).lines().toList());
+    int index = 1;
+    for (ValueTable.Group group : table.groups()) {
+      text.add(index, RunText.ascii(group.title()));
+      index += 1 + group.rows().size();
+    }
+    return String.join("\n", text) + "\n";
   }
 
   private static List<String> briefCaption(AnswerTable table, String text) {

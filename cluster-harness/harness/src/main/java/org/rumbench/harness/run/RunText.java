@@ -18,6 +18,7 @@ import org.rumbench.analysis.answer.RunFinding;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.answer.Unfinished;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
@@ -88,7 +89,9 @@ public final class RunText {
     studies.stream().filter(study -> study.isLead() && !study.equals(answering))
         .forEach(study -> parts.add(wrap(study.finding())));
     parts.add(WhatIfText.firstScreen(run.record()));
-    if (isSummary) {
+    if (isSummary && answer.byWorkload() != null) {
+      parts.add(wrapEach(Warning.lines(answer.warnings()).stream()));
+    } else if (isSummary) {
       RunRecord record = VariantCells.defaults(run.record());
       parts.add(CellSummary.of(record).size() > MAX_SUMMARY_ROWS ? "" : SummaryTable.amplification(record));
       parts.add(wrapEach(Warning.lines(answer.warnings()).stream()));
@@ -120,9 +123,15 @@ public final class RunText {
   }
 
   private static List<String> answer(RunRecord run, RunAnswer answer, boolean isBrief) {
+    ValueTable byWorkload = answer.byWorkload();
+    if (byWorkload != null) {
+      return List.of(wrapEach(answer.sentences().stream()),
+          AnswerText.byWorkload(byWorkload),
+          wrapEach(Stream.of((byWorkload.caption("[ ]") + " " + answer.details()).strip())),
+          isBrief ? "" : AnswerText.full(answer.table()));
+    }
     return List.of(
         wrapEach(answer.sentences().stream()) + WhatIfText.advisedLines(run) + wrapEach(answer.details().lines()),
-        SuiteMeanTable.render(run, answer.metrics(), isBrief),
         isBrief ? AnswerText.brief(answer.table()) : AnswerText.full(answer.table()));
   }
 

@@ -31,8 +31,6 @@ final class FindingAssert {
   private void check(Finding finding) {
     switch (finding) {
       case Finding.Best best -> best.leads().forEach(lead -> check(best.metric(), lead));
-      case Finding.BestMean best -> assertThat(entries(best.mean().metric()))
-          .anyMatch(entry -> entry.standing() == Standing.BEATEN);
       case Finding.AgainstBaseline against -> assertThat(against.pairs()).containsExactlyInAnyOrderElementsOf(
           verdicts(against.metric()).filter(PairVerdict::isDecided).toList());
       case Finding.Alone alone -> assertThat(entries(alone.metric())).allMatch(entry -> entry.verdicts().isEmpty())

@@ -7,17 +7,20 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.answer.NextStep;
+import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.whatif.WhatIf;
+import org.rumbench.harness.run.RunText;
+import org.rumbench.result.RunStore;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
 
-/// The scoreboard, from the command line to its picture: simulated, small and with two designs.
+/// The table of workloads, from the command line to its text and its slide: small, and with two designs.
 @Tag("deep")
 class YcsbSuiteRunTest {
-  private static final Pattern CELL = Pattern.compile("<rect class=\"shade[^>]*><title>([^<]*)</title>");
-
   @TempDir private Path directory;
 
   private static void command(String... arguments) {
@@ -26,22 +29,35 @@ class YcsbSuiteRunTest {
   }
 
   @Test
-  void everyCellHasAValueOrAReason() throws IOException {
-    String run = directory.resolve("run").toString();
-    command("run", "../../workloads/experiments/ycsb-suite.yaml", "--out", run, "--set=target=simulated",
-        "--set=device=single-queue", "--set=engines=leveled,bitcask", "--set=points=a,c,e",
-        "--set=workload.records=2000", "--set=memory.budgetMiB=1", "--set=max.seconds=1", "--set=run.seconds=3");
-    command("verify", run);
-    command("report", run, "--figures", directory.resolve("figures").toString());
+  void theSuiteAnswersWithItsTable() throws IOException {
+    Path run = directory.resolve("run");
+    command("run", "../../workloads/experiments/ycsb-suite.yaml", "--out", run.toString(),
+        "--set=engines=leveled,bitcask", "--set=points=load,a,c", "--set=workload.records=2000",
+        "--set=memory.budgetMiB=1", "--set=max.seconds=1", "--set=run.seconds=3");
+    command("verify", run.toString());
+    command("report", run.toString(), "--figures", directory.resolve("figures").toString());
 
-    String picture = Files.readString(directory.resolve("figures/scoreboard.svg"));
-    List<String> cells = CELL.matcher(picture).results().map(each -> each.group(1)).toList();
-    assertThat(cells).noneMatch(cell -> cell.endsWith("–"))
-        .contains("YCSB E, bitcask: cannot run")
-        .anyMatch(cell -> cell.matches("YCSB E, insert at \\d+ op/s, leveled: few samples"))
-        .anyMatch(cell -> cell.matches("YCSB A, leveled: [\\d.,]+[^,]*, [\\d.]+×.*"));
-    assertThat(picture).contains("Read latency p99", "Update latency p99", "Throughput", "pending compaction",
-        "Read amplification", "Write amplification", "Mean space amplification")
-        .doesNotContain("no writes", "too few writes");
+    String text = RunText.firstScreen(RunStore.load(run));
+    assertThat(text).contains("Simulated on cloud disks", "R=2, W=2")
+        .containsPattern("Write amplification\n  Load .*\n  YCSB A .*\nSpace amplification, mean \\(peak\\)\n  YCSB A ")
+        .containsPattern("Throughput, op/s.*\n  Load .*\n  YCSB A .*\n  YCSB C ")
+        .containsPattern("p99.9, ms\n  YCSB A at [\\d,]+ op/s ");
+    assertThat(Files.readString(directory.resolve("figures/table.svg"))).contains("0 0 1280 720", "Simulated");
+  }
+
+  @Test
+  void aSweepOfWorkloadsStatesNoTrendAndProposesNoOverwritesForAGrowingStore() throws IOException {
+    Path run = directory.resolve("run");
+    command("run", "../../workloads/experiments/tour.yaml", "--out", run.toString(), "--sweep=workload=a,d",
+        "--set=engines=leveled,bitcask", "--set=workload.records=3000", "--set=workload.overwrites=1");
+
+    StoredRun stored = Studies.complete(RunStore.load(run));
+    RunAnswer answer = WhatIf.answer(stored.record(), Studies.views(stored));
+    assertThat(answer.sentences()).allMatch(sentence -> sentence.startsWith("Best or tied in "));
+    assertThat(RunText.firstScreen(stored)).containsPattern("Write amplification\n  YCSB A .*\n  YCSB D ")
+        .doesNotContain("Throughput, op/s");
+    assertThat(answer.warnings()).isNotEmpty()
+        .noneMatch(warning -> warning.remedy().settings().containsKey("workload.overwrites"));
+    assertThat(NextStep.alternatives(stored.record(), answer)).noneMatch(line -> line.contains("workload.overwrites="));
   }
 }

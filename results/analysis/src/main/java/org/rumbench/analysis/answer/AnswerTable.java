@@ -52,6 +52,7 @@ public record AnswerTable(
   /// The note that explains it.
   public static final String FLOOR_NOTE = "The no-op engine stores nothing.";
 
+  static final String MODELLED = "Simulated times are modelled, not measured.";
   static final AnswerTable NONE = new AnswerTable(List.of(), List.of(), false, List.of(), "");
   static final StudyView.Labels NO_LABELS = new StudyView.Labels("", _ -> "");
 
@@ -79,6 +80,10 @@ public record AnswerTable(
   public record Entry(Estimate estimate, Placing placing, boolean hasWarning, List<PairVerdict> verdicts) {
     private static Entry alone(double value, boolean hasWarning) {
       return new Entry(new Estimate(value, null, null, 1), Placing.NONE, hasWarning, List.of());
+    }
+
+    Entry withoutVerdicts() {
+      return new Entry(estimate, Placing.NONE, hasWarning, List.of());
     }
 
     /// The median of the repeats; NaN if there is none.
@@ -142,7 +147,7 @@ public record AnswerTable(
   /// The same values, for a run whose metrics must not be compared.
   AnswerTable withoutVerdicts() {
     return new AnswerTable(columns, rows.stream().map(row -> new Row(row.point, row.name, row.design,
-        row.entries.stream().map(each -> new Entry(each.estimate, Placing.NONE, each.hasWarning, List.of())).toList(),
+        row.entries.stream().map(Entry::withoutVerdicts).toList(),
         row.label)).toList(), isOfBaselines, notes, labelTitle);
   }
 
@@ -167,7 +172,7 @@ public record AnswerTable(
     return new Column(metric, name, UNITS.getOrDefault(metric, unit));
   }
 
-  private static Entry entry(Rivals rivals, CellSummary summary, Metric metric) {
+  static Entry entry(Rivals rivals, CellSummary summary, Metric metric) {
     List<PairVerdict> verdicts = rivals.verdicts(metric, summary);
     return new Entry(Uncertainty.of(metric, summary).orElse(ABSENT.estimate),
         Placing.of(verdicts, rivals.hasBaselines()), !summary.doubts(metric).isEmpty(), verdicts);
@@ -189,7 +194,7 @@ public record AnswerTable(
           "Latency%s is at %,.0f op/s offered.", phases.size() == 1 ? "" : " in phase " + phase, rate)));
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::isSimulated)) {
-      notes.add("Simulated times are modelled, not measured.");
+      notes.add(MODELLED);
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::hasEmulatedDisk)) {
       String dilation = run.provenance().configuration().getOrDefault("device.dilation", "1");

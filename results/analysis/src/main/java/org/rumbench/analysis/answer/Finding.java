@@ -32,9 +32,6 @@ public sealed interface Finding {
       List<String> designs, List<String> uncompared, boolean hasTie, @Nullable PairVerdict widest,
       List<CellSummary> values) {}
 
-  /// The best designs over the workloads of a suite.
-  record BestMean(SuiteMean mean) implements Finding {}
-
   /// The decided verdicts of designs against their baselines.
   record AgainstBaseline(Metric metric, List<PairVerdict> pairs) implements Finding {}
 

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.answer.Finding.AgainstBaseline;
 import org.rumbench.analysis.answer.Finding.Alone;
 import org.rumbench.analysis.answer.Finding.Best;
-import org.rumbench.analysis.answer.Finding.BestMean;
 import org.rumbench.analysis.answer.Finding.Lead;
 import org.rumbench.analysis.answer.Finding.Overload;
 import org.rumbench.analysis.answer.Finding.Trend;
@@ -57,7 +56,6 @@ final class FindingText {
     TrendText trends = new TrendText(this);
     return findings.stream().map(finding -> switch (finding) {
       case Best best -> best(best.metric(), best.leads());
-      case BestMean best -> mean(best.mean());
       case AgainstBaseline against -> againstBaseline(against.metric(), against.pairs());
       case Alone alone -> alone(alone.metric(), alone.values());
       case Undecided undecided -> undecided(undecided);
@@ -125,13 +123,6 @@ final class FindingText {
     double factor = Math.max(pair.ratio(), 1 / pair.ratio());
     return Optional.of(factor).filter(Double::isFinite).map(each -> new BigDecimal(each, RATIO_DIGITS).doubleValue())
         .filter(each -> each > 1).map(each -> String.format(Locale.ROOT, each < 10 ? "%.1f" : "%,.0f", each));
-  }
-
-  private String mean(SuiteMean mean) {
-    List<String> best = mean.entries().stream().filter(each -> mean.isCompared(each) && !each.isBeaten())
-        .map(each -> Headlines.timed(each.design()) + (each.hasWarning() ? "*" : "")).toList();
-    return label(mean.metric()) + " over " + mean.workloadNames() + ": " + list(best) + remarks(false,
-        mean.entries().stream().filter(each -> !mean.isCompared(each)).map(SuiteMean.Entry::design).toList(), false);
   }
 
   /// "wisckey writes less than rocksdb-blobdb, by a factor of 1.6", or for several pairs "Writes against the baseline:

@@ -4,12 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.answer.Finding.AgainstBaseline;
 import org.rumbench.analysis.answer.Finding.Alone;
 import org.rumbench.analysis.answer.Finding.Best;
-import org.rumbench.analysis.answer.Finding.BestMean;
 import org.rumbench.analysis.answer.Finding.Lead;
 import org.rumbench.analysis.answer.Finding.Undecided;
 import org.rumbench.analysis.metric.CellSummary;
@@ -45,17 +43,11 @@ final class Findings {
   /// The metrics without a decided pair share one finding. It stands last, unless one of them was asked for.
   static List<Finding> of(RunRecord run, Rivals rivals, List<Metric> asked, AnswerTable table) {
     List<Metric> metrics = inOrder(run, asked, others(asked, table, rivals));
-    List<SuiteMean> means = rivals.hasBaselines() ? List.of() : SuiteMean.of(run, metrics);
-    // A suite's means stand for its timings at all points, and leave room for the amplifications.
-    List<Finding> findings = means.stream().filter(SuiteMean::isDecided).limit(1).<Finding>map(BestMean::new)
-        .collect(Collectors.toCollection(ArrayList::new));
-    List<Metric> stated = means.isEmpty()
-        ? metrics
-        : metrics.stream().filter(metric -> !metric.isTimed()).sorted(Comparator.comparing(Topic::of)).toList();
+    List<Finding> findings = new ArrayList<>();
     boolean explainsTails = UndecidedTails.sentence(run, table).isPresent();
     List<PairVerdict> undecided = new ArrayList<>();
     int place = Finding.MAX;
-    for (Metric metric : stated.stream().filter(each -> !(explainsTails && each.isLatency())).toList()) {
+    for (Metric metric : metrics.stream().filter(each -> !(explainsTails && each.isLatency())).toList()) {
       List<CellSummary> values = rivals.measured(metric);
       List<PairVerdict> pairs = values.stream().flatMap(own -> rivals.verdicts(metric, own).stream()).toList();
       List<PairVerdict> decided = pairs.stream().filter(PairVerdict::isDecided).toList();

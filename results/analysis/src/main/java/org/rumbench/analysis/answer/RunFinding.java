@@ -25,7 +25,7 @@ public final class RunFinding {
   }
 
   /// Why nothing may be concluded from the run.
-  Optional<String> refusal() {
+  public Optional<String> refusal() {
     return hasMark(MarkKind.PROFILED)
         ? Optional.of("A profiler slowed these runs down: use the flame graphs, and do not compare the metrics.")
         : Optional.of("This is the part of one of several drivers: merge the parts before you compare anything.")

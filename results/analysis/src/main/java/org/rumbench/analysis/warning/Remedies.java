@@ -3,6 +3,8 @@ package org.rumbench.analysis.warning;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
@@ -16,6 +18,7 @@ import org.rumbench.result.CellMethod;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
@@ -59,7 +62,7 @@ public record Remedies(RunRecord run) {
     // The least width of an interval of file reads is the spread between seeds, which a longer run keeps.
     boolean isSharp = overwrites(cell) >= SHARP_OVERWRITES
         && pair.metric().family().has(MetricFamily.Trait.SAVED_BY_CACHE);
-    if (!pair.obstacle().equals(Intervals.TOO_WIDE) || isSharp) {
+    if (!pair.obstacle().equals(Intervals.TOO_WIDE) || isSharp || (!pair.metric().isTimed() && grows(cell))) {
       return moreRepeats();
     }
     return pair.metric().isTimed() ? longer(cell, OfferedRate.phaseOf(pair.metric())) : moreOverwrites(cell);
@@ -103,6 +106,9 @@ public record Remedies(RunRecord run) {
     if (mark.cause() == MarkCause.FORCED_FLUSHES) {
       return moreRecords();
     }
+    if (grows(cell)) {
+      return Remedy.NONE;
+    }
     if (cell.phase(Phase.WARM_UP).isEmpty()) {
       return inFile(cell.phases().getLast().name() + ".overwrites");
     }
@@ -138,8 +144,19 @@ public record Remedies(RunRecord run) {
         : raised("memory.budgetMiB", Math.round(2 * peakMebibytes));
   }
 
+  /// An option of the command would reach the growing stores of the run too.
   private Remedy moreOverwrites(Cell cell) {
-    return set("workload.overwrites", LONGER * overwrites(cell));
+    return run.cells().stream().anyMatch(Remedies::grows)
+        ? Remedy.advice("raise workload.overwrites only for the workloads that do not insert")
+        : set("workload.overwrites", LONGER * overwrites(cell));
+  }
+
+  /// Whether the workload inserts and never deletes, so that more of its writes only grow the store further.
+  private static boolean grows(Cell cell) {
+    Set<String> operations = cell.phases().stream().filter(phase -> !phase.name().equals(Phase.LOAD))
+        .flatMap(phase -> phase.operations().stream()).filter(count -> count.successful() > 0)
+        .map(OperationCount::operation).collect(Collectors.toSet());
+    return operations.contains("INSERT") && !operations.contains("DELETE");
   }
 
   private static long overwrites(Cell cell) {

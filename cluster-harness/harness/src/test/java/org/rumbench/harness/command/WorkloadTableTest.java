@@ -1,0 +1,104 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.whatif.WhatIf;
+import org.rumbench.harness.run.RunText;
+import org.rumbench.report.ReportPage;
+import org.rumbench.report.TableExport;
+import org.rumbench.result.RunArchive;
+import org.rumbench.result.RunStore;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
+
+/// The table of a stored suite in the terminal, in the report and in its exports.
+@Tag("deep")
+class WorkloadTableTest {
+  private static final String SUITE = "../../results/published/ycsb-suite.zip";
+
+  @TempDir private Path directory;
+
+  private StoredRun load(String archive) throws IOException {
+    return Studies.complete(RunStore.load(RunArchive.unpack(Path.of(archive), directory)));
+  }
+
+  private static String export(TableExport format, StoredRun run) {
+    return format.of(run, Studies.views(run));
+  }
+
+  @Test
+  void theTerminalHasThreeSentencesAndThenEveryValueWithTheMarksOfItsVerdict() throws IOException {
+    StoredRun run = load(SUITE);
+    RunAnswer answer = WhatIf.answer(run.record(), Studies.views(run));
+    String text = RunText.firstScreen(run);
+
+    assertThat(answer.sentences()).hasSize(3).last().asString().contains("read p99", "leveled (E");
+    assertThat(text.split("\n\n", -1)[0].replace('\n', ' ')).isEqualTo(answer.sentence());
+    assertThat(text).containsPattern("  Load +6.28 +5.37 +\\[1.08] +1.27 +7.04\n")
+        .containsPattern("  YCSB E \\(scans\\) +\\[5.62] +15.2 +cannot run +41.8 +\\[5.25]\n")
+        .containsPattern("  YCSB A at 6,373 op/s +\\[2.08] / 6.51\\? ")
+        .doesNotContain("YCSB F at");
+    assertThat(text.replace('\n', ' ')).contains("comes from the prepared stores").doesNotContain("Simulated");
+  }
+
+  @Test
+  void theReportBeginsWithTheTableAndExportsItAsASlide() throws IOException {
+    StoredRun run = load(SUITE);
+    ReportPage.Export figures = ReportPage.figuresWithData(run, Studies.views(run), null);
+
+    assertThat(ReportPage.render(run, Studies.views(run)))
+        .containsSubsequence("id=\"answer\"", "class=\"values\"", "<b>1.08</b>", "</section>");
+    assertThat(figures.answer()).containsExactly("table.svg");
+    assertThat(figures.files().get("table.svg")).contains("0 0 1280 720", "<tspan class=\"leading\">1.08<");
+    assertThat(figures.files().get("table.txt")).contains("prepared stores");
+  }
+
+  @Test
+  void exportsHaveTheValuesAndTheConditions() throws IOException {
+    StoredRun run = load(SUITE);
+
+    assertThat(export(TableExport.MARKDOWN, run))
+        .contains("| Write amplification | Load | 6.28 | 5.37 | **1.08** | 1.27 | 7.04 |", "prepared stores");
+    assertThat(export(TableExport.LATEX, run))
+        .contains("Load & 6.28 & 5.37 & \\textbf{1.08} & 1.27 & 7.04 \\\\", "prepared stores");
+    assertThat(export(TableExport.CSV, run)).contains("prepared stores")
+        .containsPattern(",engine-write-load,×,Load,Load,bitcask,1\\.0\\d{3,},best,false,\n");
+  }
+
+  @Test
+  void anyOtherAnswerHasAColumnPerMetric() throws IOException {
+    assertThat(export(TableExport.MARKDOWN, load("../../results/published/quickstart.zip")))
+        .contains("write amplification (per client byte) |", "\n| bitcask | ", "Rumbench run ");
+  }
+
+  @Test
+  void exportsEscapeTheLabelsOfUsers() throws IOException {
+    Path unpacked = load(SUITE).directory();
+    Path file = unpacked.resolve(RunStore.RECORD_FILE);
+    Files.writeString(file, Files.readString(file).replace("\"YCSB B\"", "\"=a|b_50% & <i>\""));
+    StoredRun run = Studies.complete(RunStore.load(unpacked));
+
+    assertThat(export(TableExport.MARKDOWN, run)).contains("| =a\\|b\\_50% \\& \\<i\\> |");
+    assertThat(export(TableExport.LATEX, run)).contains("=a\\textbar{}b\\_50\\% \\& \\textless{}i\\textgreater{} & ");
+    assertThat(export(TableExport.CSV, run)).contains(",'=a|b_50% & <i>,");
+    assertThat(ReportPage.render(run, Studies.views(run))).doesNotContain("& <i>");
+  }
+
+  @Test
+  void anUnknownFormatIsRefusedWithTheChoices() {
+    StringWriter text = new StringWriter();
+
+    assertThat(RumbenchCommand.execute(new PrintWriter(text, true), "results", "show", directory.toString(),
+        "--format=pdf")).isNotZero();
+    assertThat(text.toString()).contains("choose markdown, csv or latex");
+  }
+}

@@ -1,0 +1,116 @@
+package org.rumbench.report;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.answer.ValueTable.Field;
+import org.rumbench.analysis.answer.ValueTable.Group;
+import org.rumbench.analysis.answer.ValueTable.Row;
+import org.rumbench.report.draw.Svg;
+import org.rumbench.report.draw.Text;
+
+/// A [ValueTable] as HTML and as a drawing. Its groups stand side by side where there is room.
+record TableFigure(ValueTable table) {
+  /// The width of a slide.
+  static final double SLIDE = 1280;
+  static final String MARK = "Bold";
+
+  private static final double MARGIN = 24;
+  private static final double GAP = 28;
+  private static final double MIN_TWO_PANELS = 1000;
+  private static final double MIN_ROW = 17;
+  private static final double MAX_ROW = 30;
+  private static final double PADDING = 5;
+  /// The share of a panel that the names of its rows take.
+  private static final double NAMES = 0.29;
+  /// Stands on both sides of a leading value, and cannot be part of a number.
+  private static final String BOLD = "\t";
+
+  String html() {
+    StringBuilder html = new StringBuilder("<div class=\"values\">\n");
+    for (Group group : table.groups()) {
+      html.append("<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"%1$s\"><table><caption>%1$s"
+          .formatted(Text.escape(group.title()))).append("</caption>\n<thead><tr><th scope=\"col\">workload");
+      table.columns().forEach(column -> html.append("<th scope=\"col\">").append(Text.escape(column)));
+      html.append("</thead>\n<tbody>\n");
+      for (Row row : group.rows()) {
+        html.append("<tr><th scope=\"row\">").append(Text.escape(row.name()));
+        row.fields().forEach(field -> html.append("<td title=\"").append(Text.escape(tip(field))).append("\">")
+            .append(field.text(Text::escape, value -> "<b>" + value + "</b>")));
+      }
+      html.append("</tbody></table></div>\n");
+    }
+    return html + "</div>\n";
+  }
+
+  private static String tip(Field field) {
+    return field.values().stream().filter(ValueTable.Value::isPresent)
+        .map(value -> BarTable.tip(value.entry().text(), value.entry().placing())).collect(Collectors.joining("; "));
+  }
+
+  /// The table between a title and a caption, in the proportions 16:9 unless it needs more height.
+  Svg slide(String title, String caption, double width) {
+    double inner = width - 2 * MARGIN;
+    Svg head = AnswerSection.words(List.of(title), List.of(), List.of(), inner);
+    Svg foot = AnswerSection.words(List.of(), List.of(), List.of(caption), inner);
+    double room = width * 9 / 16 - 2 * MARGIN - head.height() - foot.height() - 2 * PADDING;
+    Svg content = head.above(draw(inner, room), PADDING).above(foot, PADDING);
+    Svg slide = new Svg(width, Math.max(width * 9 / 16, Math.floor(content.height() + 2 * MARGIN)), title);
+    return slide.rectangle("paper", 0, 0, width, slide.height(), "").with(MARGIN, MARGIN, content);
+  }
+
+  /// The table alone, whose rows fill `height` as far as they stay legible.
+  Svg draw(double width, double height) {
+    List<List<Group>> panels = width < MIN_TWO_PANELS ? List.of(table.groups()) : halves();
+    int lines = panels.stream().mapToInt(TableFigure::lines).max().orElseThrow();
+    double row = Math.clamp(height / lines, MIN_ROW, MAX_ROW);
+    double panelWidth = (width + GAP) / panels.size() - GAP;
+    Svg svg = new Svg(width, lines * row, "The costs of each design under each workload");
+    for (int index = 0; index < panels.size(); index++) {
+      svg.with(index * (panelWidth + GAP), 0, panel(panels.get(index), panelWidth, row));
+    }
+    return svg;
+  }
+
+  /// The most even split of the groups.
+  private List<List<Group>> halves() {
+    List<Group> groups = table.groups();
+    return IntStream.range(1, groups.size())
+        .mapToObj(cut -> List.of(groups.subList(0, cut), groups.subList(cut, groups.size())))
+        .min(Comparator.comparingInt(halves -> Math.max(lines(halves.getFirst()), lines(halves.getLast()))))
+        .orElse(List.of(groups));
+  }
+
+  private static int lines(List<Group> groups) {
+    return 1 + groups.stream().mapToInt(group -> 1 + group.rows().size()).sum();
+  }
+
+  private Svg panel(List<Group> groups, double width, double row) {
+    Svg svg = new Svg(width, lines(groups) * row, "");
+    double names = NAMES * width;
+    double column = (width - names) / table.columns().size();
+    double baseline = row / 2 + 4.5;
+    for (int index = 0; index < table.columns().size(); index++) {
+      svg.label("value", names + (index + 0.5) * column, baseline, "middle", table.columns().get(index),
+          column - PADDING);
+    }
+    double top = row;
+    for (Group group : groups) {
+      svg.rectangle("band", 0, top, width, row, "").line("grid", 0, top, width, top);
+      svg.label("value", PADDING, top + baseline, "start", group.title(), width - PADDING);
+      top += row;
+      for (Row each : group.rows()) {
+        svg.label("name", PADDING, top + baseline, "start", each.name(), names - PADDING);
+        for (int index = 0; index < each.fields().size(); index++) {
+          String text = each.fields().get(index).text(words -> words, value -> BOLD + value + BOLD);
+          svg.mixedLabel("plainvalue", names + (index + 0.5) * column, top + baseline,
+              List.of(text.split(BOLD, -1)), column - 2 * PADDING);
+        }
+        top += row;
+      }
+    }
+    return svg;
+  }
+}

@@ -1,0 +1,80 @@
+package org.rumbench.analysis.answer;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.answer.ValueTable.Value;
+import org.rumbench.analysis.metric.Headlines;
+import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.text.Groups;
+import org.rumbench.analysis.verdict.Placing;
+import org.rumbench.result.Cell;
+import org.rumbench.result.RunRecord;
+
+/// The sentences above a [WorkloadTable]: on writes and space, on reads and throughput, and on tails. They name the
+/// best of the designs that the table marks, and state no trend, because workloads have no order.
+final class WorkloadText {
+  private record Subject(String noun, List<Metric> metrics) {
+    Subject(String noun, Metric... metrics) {
+      this(noun, List.of(metrics));
+    }
+  }
+
+  private WorkloadText() {}
+
+  static List<String> sentences(RunRecord run, ValueTable table) {
+    String timing = run.cells().stream().anyMatch(Cell::isSimulated) ? "modelled " : "";
+    Metric throughput = Headlines.shown(run, Metric.MAX_THROUGHPUT);
+    List<String> sentences = Stream.of(
+            sentence(table, new Subject("writes", Metric.ENGINE_WRITE, Metric.ENGINE_WRITE_LOAD),
+                new Subject("mean disk use", Metric.ENGINE_SPACE_MEAN)),
+            sentence(table, new Subject("file reads", Metric.REQUEST_FILE_READS),
+                new Subject(timing + "throughput", throughput, Metric.LOAD_THROUGHPUT)),
+            sentence(table, new Subject(timing + "read p99", Metric.READ_P99), new Subject("p99.9", Metric.READ_P999)))
+        .filter(sentence -> !sentence.isEmpty()).toList();
+    return sentences.isEmpty() ? List.of("The table gives the costs under each workload.") : sentences;
+  }
+
+  private static String sentence(ValueTable table, Subject first, Subject second) {
+    String clauses = Stream.of(first, second).flatMap(subject -> clause(table, subject).stream())
+        .collect(Collectors.joining("; "));
+    return clauses.isEmpty() ? "" : "Best or tied " + clauses + ".";
+  }
+
+  private static Optional<String> clause(ValueTable table, Subject subject) {
+    List<Value> values = table.values().filter(value -> subject.metrics.contains(value.metric())).toList();
+    if (values.stream().noneMatch(value -> value.isLeading() || value.isUncompared())) {
+      return Optional.empty();
+    }
+    boolean areAllCompared = values.stream().noneMatch(Value::isUncompared);
+    String leads = Groups.grouped(leaders(values), Value::design).entrySet().stream()
+        .map(design -> design.getKey() + " (" + workloads(design.getValue()) + ")")
+        .collect(Collectors.joining(", "));
+    if (leads.isEmpty()) {
+      boolean isCompared = values.stream().anyMatch(Value::isLeading);
+      String tie = areAllCompared ? "all designs" : "all designs that are compared";
+      return Optional.of("in " + subject.noun + ": " + (isCompared ? tie : Placing.Kind.NOT_COMPARED.words()));
+    }
+    String remark = areAllCompared ? "" : ", among those compared";
+    return Optional.of("in " + subject.noun + ": " + leads + remark);
+  }
+
+  /// The best of the marked values, in each workload in which some design is worse.
+  private static List<Value> leaders(List<Value> values) {
+    Comparator<Value> byCost =
+        Comparator.comparingDouble(value -> (value.metric().isMoreBetter() ? -1 : 1) * value.entry().value());
+    return Groups.grouped(values, Value::point).values().stream()
+        .filter(row -> row.stream().anyMatch(value -> value.entry().placing().kind() == Placing.Kind.WORSE))
+        .flatMap(row -> row.stream().filter(Value::isLeading).min(byCost).stream())
+        .toList();
+  }
+
+  private static String workloads(List<Value> values) {
+    List<String> names = values.stream()
+        .map(value -> value.point().replaceFirst("^YCSB ", "") + (value.entry().hasWarning() ? "*" : ""))
+        .toList();
+    return String.join(names.stream().anyMatch(name -> name.contains(",")) ? "; " : ", ", names);
+  }
+}
