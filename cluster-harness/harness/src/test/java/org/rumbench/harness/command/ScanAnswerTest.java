@@ -106,7 +106,7 @@ class ScanAnswerTest {
         """);
     StoredRun run = run(experiment + " --sweep workload.spec=c,e" + SMALL);
 
-    assertThat(columns(run)).containsExactly(Metric.ENGINE_WRITE, Metric.SCAN_FILE_READS);
+    assertThat(RunText.firstScreen(run)).containsPattern("YCSB E \\(scans\\) +\\S+ +cannot run");
     assertThat(answer(run).details()).contains("No result for bitcask with YCSB E: ");
     assertThat(answer(run).table().rows()).extracting(AnswerTable.Row::design)
         .containsExactly("leveled", "bitcask", "leveled");
