@@ -41,7 +41,7 @@ class SteadyExperimentsTest {
       Map.entry("reproduce", "each point has the fixed work of a published result"),
       Map.entry("table-pick", "its data grow, so it has no steady state"),
       Map.entry("unsorted-vs-rocksdb", "it asks about speed; its paced point overwrites in a phase of its own"),
-      Map.entry("ycsb-suite", "the workloads B to E hardly write, and start from an aged store"));
+      Map.entry("ycsb-suite", "the load and C overwrite nothing, and D and E grow"));
 
   @Test
   void onlyTheNamedExceptionsAreNotSteady() {

@@ -104,12 +104,6 @@ class RunWithoutPhasesTest {
   }
 
   @Test
-  void aPointCannotDropThePhasesOfItsExperiment() throws IOException {
-    assertThat(command(2, "run", file("points: {bare: {phases: []}}"), "--plan"))
-        .contains("line 1", "list at least one");
-  }
-
-  @Test
   void noAdviceNamesAPhase() throws IOException {
     Path workload = Files.writeString(directory.resolve("deletes"), """
         operationcount=10

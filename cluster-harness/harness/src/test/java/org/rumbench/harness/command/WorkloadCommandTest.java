@@ -208,7 +208,9 @@ class WorkloadCommandTest {
 
   @Test
   void onlyYcsbsOwnKeysKeepItsName() {
-    assertThat(TrueLabelsTest.plan("ycsb-suite", Map.of("workload.distribution", "latest")).labels())
+    Map<String, String> given = Map.of("workload.distribution", "latest", "points", "a-synced,b,d");
+
+    assertThat(TrueLabelsTest.plan("ycsb-suite", given).labels())
         .containsEntry("d", "YCSB D")
         .containsEntry("b", "B with mostly the latest keys")
         .containsEntry("a-synced", "A with mostly the latest keys, synced");

@@ -54,7 +54,8 @@ class BatchesTest {
   @Test
   @Tag("deep")
   void ofATimedSuiteOnlyTheAgeingOfEachRepeatDoes() {
-    ExperimentPlan suite = builtIn("ycsb-suite", "workload.dataBytes=20MB points=a run.repeats=2 turns=off");
+    ExperimentPlan suite =
+        builtIn("ycsb-suite", "target=embedded workload.dataBytes=20MB points=a run.repeats=2 turns=off");
 
     assertThat(LARGE.of(suite)).hasSize(2).allSatisfy(batch ->
         assertThat(batch.cells()).hasSize(4).allMatch(cell -> cell.script().agesForOthers()));

@@ -105,7 +105,8 @@ final class MachineLimitsTest {
       String data, String heapMib, String prepared, String reason, @TempDir Path directory) {
     String file = "../../workloads/experiments/ycsb-suite.yaml";
     Map<String, String> given = Map.of("engines", "leveled", "points", "a", "workload.dataBytes", data,
-        "jvm.heapMiB", heapMib, "workload.prepared", prepared, "workload.ycsb.fieldlength", "1000");
+        "jvm.heapMiB", heapMib, "workload.prepared", prepared, "workload.ycsb.fieldlength", "1000",
+        "target", "embedded");
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     ExperimentRun run = new ExperimentRun(new Home(directory), "", new PrintStream(printed, true, UTF_8));
     run.setBrief(true);

@@ -90,7 +90,8 @@ class OrdinaryFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {
-    "cluster.maxReadLanes", "memory.fitKeys", "memory.fitValues", "sweep.separately", "workload.zipfLoadedFirst"})
+    "cluster.maxReadLanes", "memory.fitKeys", "memory.fitValues", "sweep.separately", "workload.skipLongOpenLoops",
+    "workload.zipfLoadedFirst"})
   void aRetiredSettingIsRefusedWithAPointerToTheChangelog(String key) {
     assertThatThrownBy(() -> planOf(WORKLOAD.getBytes(StandardCharsets.UTF_8), Map.of(key, "1")))
         .isInstanceOf(UserException.class)

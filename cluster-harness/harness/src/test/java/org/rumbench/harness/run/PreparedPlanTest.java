@@ -29,7 +29,7 @@ class PreparedPlanTest {
 
   @Test
   void allWorkloadsOfTheGigabyteSuiteShareOneDeepStore() {
-    ExperimentPlan plan = suite(Map.of());
+    ExperimentPlan plan = suite(Map.of("points", "a,a-synced,b,c,d,e,f"));
     PlannedCell ageing = plan.cells().getFirst();
     PlannedCell a = plan.cells().get(1);
     Configuration settings = a.configuration();
@@ -47,32 +47,10 @@ class PreparedPlanTest {
   }
 
   @Test
-  void onlyTheOpenLoopOfAIsLengthenedAndNoShortOneTakesItsPlace() {
-    ExperimentPlan plan = suite(Map.of());
-
-    assertThat(openLoopSeconds(plan)).isEqualTo(Map.of("a", 135L, "b", 18L, "c", 18L, "d", 18L, "e", 45L));
-    assertThat(plan.notices()).anyMatch(line -> line.startsWith("no latencies at a-synced, f: "));
-  }
-
-  @Test
-  void theOpenLoopOfFRunsOnRequestAndWhereItIsLongEnough() {
-    ExperimentPlan small = suite(Map.of("points", "f", "workload.dataBytes", "50000000"));
-
-    assertThat(openLoopSeconds(small)).isEqualTo(Map.of("f", 18L));
-    assertThat(small.notices()).noneMatch(line -> line.startsWith("no latencies"));
-    assertThat(suite(Map.of()).notices()).anyMatch(
-        line -> line.endsWith("--set points=a-synced,f --set workload.skipLongOpenLoops=false runs it"));
-    assertThat(openLoopSeconds(suite(Map.of("points", "a-synced,f", "workload.skipLongOpenLoops", "false"))))
-        .containsEntry("f", 135L).containsKey("a-synced");
+  void theOpenLoopsOfAAndFAreLengthenedUnlessTheirLengthIsGiven() {
+    assertThat(openLoopSeconds(suite(Map.of()))).containsEntry("a", 135L).containsEntry("f", 135L)
+        .containsKeys("b", "c", "d", "e");
     assertThat(openLoopSeconds(suite(Map.of("points", "f", "run.seconds", "400")))).isEqualTo(Map.of("f", 400L));
-  }
-
-  @Test
-  void aPointWithoutAClosedLoopSkipsNothing() {
-    ExperimentPlan plan =
-        suite(Map.of("points", "f", "max.arrival", "poisson", "max.rate", "100", "rate.base", "1000"));
-
-    assertThat(plan.cells().getLast().phases()).map(PhasePlan::name).containsExactly("max", "run");
   }
 
   private static Map<String, Long> openLoopSeconds(ExperimentPlan plan) {
@@ -95,7 +73,7 @@ class PreparedPlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"cluster.nodes,5,different keys", "target,simulated,simulated", "workload.ycsb.ttlseconds,60,TTLs",
+  @CsvSource({"cluster.nodes,5,different keys", "workload.ycsb.ttlseconds,60,TTLs",
       "storage,memory,no files", "workload.overwrites,0,unsettled"})
   void whereNoStoreCanServeThePlanSaysWhy(String key, String value, String reason) {
     ExperimentPlan plan = suite(Map.of("points", "a", key, value));
@@ -121,7 +99,8 @@ class PreparedPlanTest {
   }
 
   private static ExperimentPlan suite(Map<String, String> settings) {
-    Map<String, String> given = new HashMap<>(Map.of("engines", "leveled", "workload.dataBytes", "1000000000"));
+    Map<String, String> given =
+        new HashMap<>(Map.of("engines", "leveled", "workload.dataBytes", "1000000000", "target", "embedded"));
     given.putAll(settings);
     return ExperimentPlan.of(ExperimentFile.find("ycsb-suite", EXPERIMENTS), given, Engines.all());
   }

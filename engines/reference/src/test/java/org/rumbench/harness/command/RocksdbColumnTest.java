@@ -3,6 +3,7 @@ package org.rumbench.harness.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,9 @@ import org.rumbench.harness.run.PlanText;
 class RocksdbColumnTest {
   private static final String DESIGN = "rocksdb-leveled";
 
-  private static ExperimentPlan plan(Map<String, String> given) {
+  private static ExperimentPlan plan(Map<String, String> settings) {
+    Map<String, String> given = new HashMap<>(Map.of("target", "embedded", "points", "a,b,c,d,e,f"));
+    given.putAll(settings);
     return ExperimentPlan.of(
         ExperimentFile.find("ycsb-suite", Path.of("../../workloads/experiments")), given, Engines.all());
   }

@@ -81,7 +81,8 @@ class MethodChoiceTest {
   @ParameterizedTest
   @CsvSource({"workload.overwrites,2,2", "workload.sharp,true,12"})
   void theSuiteKeepsOneStoreAtAnyLength(String key, String value, double overwrites) {
-    Map<String, String> given = Map.of("engines", "leveled", "workload.dataBytes", "20MB", key, value);
+    Map<String, String> given =
+        Map.of("engines", "leveled", "workload.dataBytes", "20MB", "target", "embedded", key, value);
 
     assertThat(PlannedRun.of("ycsb-suite", PinnedPlans.EXPERIMENTS, given).plan().cells())
         .map(PlannedCell::script).filteredOn(CellScript::agesForOthers).singleElement()

@@ -45,7 +45,7 @@ class PinnedScriptsTest {
       }
       add(AdHocExperiment.NAME, Map.of("engines", "leveled", "workload.spec", spec, "whatIf", "true"));
     }
-    add("ycsb-suite", Map.of("engines", "leveled", "workload.dataBytes", "1000000000"));
+    add("ycsb-suite", Map.of("engines", "leveled", "workload.dataBytes", "1000000000", "target", "embedded"));
 
     PinnedPlans.compare("scripts-ycsb.txt", lines);
   }

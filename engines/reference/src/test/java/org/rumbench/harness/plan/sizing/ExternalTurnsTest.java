@@ -19,7 +19,8 @@ class ExternalTurnsTest {
   private static final long THREE_COPIES_MIB = 9_000_000_000L >> 20;
 
   private static long neededMib(Map<String, String> settings) {
-    Map<String, String> given = new HashMap<>(Map.of("workload.dataBytes", "3GB", "points", "d"));
+    Map<String, String> given =
+        new HashMap<>(Map.of("target", "embedded", "workload.dataBytes", "3GB", "points", "d"));
     given.putAll(settings);
     ExperimentFile suite = ExperimentFile.find("ycsb-suite", Path.of("../../workloads/experiments"));
     return Turns.neededMib(ExperimentPlan.of(suite, given, Engines.all()).withoutAgeing().cells());
