@@ -1,17 +1,21 @@
 package org.rumbench.harness.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
@@ -21,6 +25,7 @@ import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerSection;
@@ -35,15 +40,18 @@ class AgeingTest {
         target: simulated
         floor: false
         cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}
-        workload: {records: 800, ageing: 3, overwrites: 0.2}
+        workload: {records: 800, ageing: 3}
         workload.ycsb: {fieldcount: 1, fieldlength: 1000, maxscanlength: 5}
         run: {seconds: 1, rate: 100}
         engine:
           leveled: {memtableBytes: 64k, logReserveBytes: 64k, tableBytes: 64k, baseLevelBytes: 256k}
+          size-tiered: {memtableBytes: 64k, logReserveBytes: 64k}
           bitcask: {segmentBytes: 128k, mergeMinimumDeadBytes: 128k, smallSegmentBytes: 32k}
           wisckey: {segmentBytes: 128k, memtableBytes: 16k, tableBytes: 16k, baseLevelBytes: 32k}
       phases: [run]
       """;
+  private static final List<Metric> AMPLIFICATIONS =
+      List.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK, Metric.REQUEST_FILE_READS);
 
   @TempDir private Path directory;
 
@@ -78,6 +86,76 @@ class AgeingTest {
       assertThat(Warnings.on(enough, metric)).isEmpty();
     }
     assertThat(Metric.REQUEST_FILE_READS.of(few)).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"b", "d", "e"})
+  void aWorkloadThatHardlyWritesCountsItsWritesAlone(String workload) throws IOException {
+    Cell cell = runWhole("leveled", Map.of("workload.spec", workload, "engine.leveled.memtableBytes", "32k"));
+
+    for (Metric metric : AMPLIFICATIONS) {
+      assertThat(metric.of(cell)).as(metric.key()).isPresent();
+      assertThat(Warnings.on(cell, metric)).as(metric.key()).isEmpty();
+    }
+    assertThat(AgedStore.countedGrowth(cell).orElse(0.0)).isCloseTo(workload.equals("b") ? 0 : 0.5, within(0.02));
+  }
+
+  @Test
+  void theBurstsBetweenScansChangeNeitherWritesNorSpace() throws IOException {
+    Cell withoutBursts = runWhole("leveled", Map.of("workload.spec", "d"));
+    Cell cell = runWhole("leveled", Map.of("workload.spec", "e"));
+
+    assertThat(AgedStore.scanCycles(cell).orElseThrow().stretches()).isEqualTo(24);
+    assertThat(AgedStore.scanCycles(withoutBursts)).isEmpty();
+    for (Metric metric : List.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK)) {
+      assertThat(metric.of(cell).orElseThrow()).as(metric.key())
+          .isCloseTo(metric.of(withoutBursts).orElseThrow(), withinPercentage(1));
+    }
+    CellSummary summary = new CellSummary(cell.design(), cell.sweep(), List.of(cell));
+    assertThat(PairVerdict.of(Metric.REQUEST_FILE_READS, summary, summary).margin()).isLessThan(1);
+    assertThat(PairVerdict.of(Metric.READ_P50, summary, summary).margin()).as("of one shape").isEqualTo(1);
+  }
+
+  @Test
+  void theBurstsAreNoWritesOfAWorkloadThatOnlyScans() throws IOException {
+    Cell cell = runWhole("leveled", Map.of("workload.spec", "e", "workload.ycsb.insertproportion", "0"));
+
+    assertThat(AgedStore.scanCycles(cell)).isPresent();
+    assertThat(Metric.ENGINE_WRITE.of(cell)).isEmpty();
+    assertThat(cell.hasMark(MarkKind.UNSETTLED)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "d"})
+  void thePeakOfSpaceIsNotBelowItsMean(String workload) throws IOException {
+    Cell cell = runWhole("bitcask", Map.of("workload.spec", workload));
+
+    assertThat(Metric.ENGINE_SPACE_PEAK.of(cell).orElseThrow())
+        .isGreaterThan(Metric.ENGINE_SPACE_MEAN.of(cell).orElseThrow());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5,false", "0.2,true"})
+  void aFreshStoreIsUnsettledOnlyIfItGrowsByLessThanHalf(String growth, boolean isUnsettled) throws IOException {
+    Cell cell = run("bitcask", Map.of("workload.spec", "d", "workload.ageing", "0", "workload.overwrites", growth));
+
+    assertThat(cell.hasMark(MarkKind.UNSETTLED)).isEqualTo(isUnsettled);
+  }
+
+  /// Goal: the reads of a scan do not depend on where in its compaction cycle the ageing left a tree.
+  @Tag("deep")
+  @ParameterizedTest
+  @ValueSource(strings = {"leveled", "size-tiered"})
+  void scansReadAlikeAfterAnyAgeing(String design) throws IOException {
+    List<Double> reads = new ArrayList<>();
+    for (String ageing : List.of("3", "3.4", "3.8", "4.2", "4.6", "5")) {
+      Cell cell = runWhole(design, Map.of("workload.spec", "e", "workload.ageing", ageing, "workload.records", "2000",
+          "workload.ycsb.maxscanlength", "100"));
+      reads.add(Metric.SCAN_FILE_READS.of(cell).orElseThrow());
+    }
+    double mean = reads.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
+
+    assertThat(reads).allSatisfy(each -> assertThat(each).isCloseTo(mean, withinPercentage(15)));
   }
 
   @Test
@@ -124,7 +202,14 @@ class AgeingTest {
         .findFirst().orElseThrow();
   }
 
+  /// With a short warm-up, unless its length is given.
   private Cell run(String design, Map<String, String> given) throws IOException {
+    Map<String, String> settings = new TreeMap<>(given);
+    settings.putIfAbsent("workload.overwrites", "0.2");
+    return runWhole(design, settings);
+  }
+
+  private Cell runWhole(String design, Map<String, String> given) throws IOException {
     Path file = Files.writeString(directory.resolve("aged.yaml"), "designs: [" + design + "]\n" + EXPERIMENT);
     ExperimentPlan plan =
         ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), new TreeMap<>(given), Engines.all());

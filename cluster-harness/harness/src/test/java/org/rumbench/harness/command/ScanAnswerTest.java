@@ -126,7 +126,8 @@ class ScanAnswerTest {
 
   @Test
   void compareJudgesARiseInTheCostOfScans() throws IOException {
-    String options = "tour --workload e --engines leveled --data 3MB --memory 1MiB --set workload.ageing=3"
+    String options = "tour --workload e --engines leveled --data 3MB --memory 1MiB --set workload.overwrites=3"
+        + " --set workload.ageing=3"
         + " --set target=simulated --nodes 1 --set device=cloud --set device.directReads=true";
     StoredRun base = run(options);
     StoredRun candidate = run(options + " --set engine.leveled.scanReadAheadBytes=0");
