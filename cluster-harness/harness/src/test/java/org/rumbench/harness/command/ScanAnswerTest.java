@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -127,12 +128,12 @@ class ScanAnswerTest {
   @Test
   void compareJudgesARiseInTheCostOfScans() throws IOException {
     String options = "tour --workload e --engines leveled --data 3MB --memory 1MiB --set workload.overwrites=3"
-        + " --set workload.ageing=3"
         + " --set target=simulated --nodes 1 --set device=cloud --set device.directReads=true";
     StoredRun base = run(options);
     StoredRun candidate = run(options + " --set engine.leveled.scanReadAheadBytes=0");
+    Set<String> varied = Set.of("engine.leveled.scanReadAheadBytes");
 
-    assertThat(RunComparison.of(base.record(), candidate.record()).changes())
+    assertThat(RunComparison.of(base.record(), candidate.record(), false, varied).changes())
         .filteredOn(change -> change.metric().equals(Metric.SCAN_FILE_READS))
         .singleElement().satisfies(change -> {
           assertThat(change.ratio()).isGreaterThan(1.3);
