@@ -61,14 +61,17 @@ final class WorkloadText {
     return Optional.of("in " + subject.noun + ": " + leads + remark);
   }
 
-  /// The best of the marked values, in each workload in which some design is worse.
+  /// The best of the marked values, in each workload in which some design is worse. Those with a warning are named
+  /// only if there are no others.
   private static List<Value> leaders(List<Value> values) {
     Comparator<Value> byCost =
         Comparator.comparingDouble(value -> (value.metric().isMoreBetter() ? -1 : 1) * value.entry().value());
-    return Groups.grouped(values, Value::point).values().stream()
+    List<Value> all = Groups.grouped(values, Value::point).values().stream()
         .filter(row -> row.stream().anyMatch(value -> value.entry().placing().kind() == Placing.Kind.WORSE))
         .flatMap(row -> row.stream().filter(Value::isLeading).min(byCost).stream())
         .toList();
+    List<Value> certain = all.stream().filter(value -> !value.entry().hasWarning()).toList();
+    return certain.isEmpty() ? all : certain;
   }
 
   private static String workloads(List<Value> values) {
