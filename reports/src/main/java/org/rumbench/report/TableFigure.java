@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.answer.ValueTable.Field;
 import org.rumbench.analysis.answer.ValueTable.Group;
@@ -17,6 +18,9 @@ record TableFigure(ValueTable table) {
   static final double SLIDE = 1280;
   static final String MARK = "Bold";
 
+  private static final String LABEL = "The costs of each design under each workload";
+  /// Letters that are narrower than this share of their width are hard to read.
+  private static final double MIN_SCALE = 0.87;
   private static final double MARGIN = 24;
   private static final double GAP = 28;
   private static final double MIN_TWO_PANELS = 1000;
@@ -63,15 +67,41 @@ record TableFigure(ValueTable table) {
 
   /// The table alone, whose rows fill `height` as far as they stay legible.
   Svg draw(double width, double height) {
-    List<List<Group>> panels = width < MIN_TWO_PANELS ? List.of(table.groups()) : halves();
+    if (width < MIN_TWO_PANELS) {
+      return table.groups().stream().flatMap(group -> bands(group, width))
+          .reduce(new Svg(width, 0, LABEL), (upper, lower) -> upper.above(lower, PADDING));
+    }
+    List<List<Group>> panels = halves();
     int lines = panels.stream().mapToInt(TableFigure::lines).max().orElseThrow();
     double row = Math.clamp(height / lines, MIN_ROW, MAX_ROW);
     double panelWidth = (width + GAP) / panels.size() - GAP;
-    Svg svg = new Svg(width, lines * row, "The costs of each design under each workload");
+    Svg svg = new Svg(width, lines * row, LABEL);
     for (int index = 0; index < panels.size(); index++) {
-      svg.with(index * (panelWidth + GAP), 0, panel(panels.get(index), panelWidth, row));
+      svg.with(index * (panelWidth + GAP), 0, panel(panels.get(index), panelWidth, NAMES * panelWidth, row));
     }
     return svg;
+  }
+
+  /// A group in as many panels below each other as its columns need.
+  private Stream<Svg> bands(Group group, double width) {
+    double names = Math.min(0.6 * width, room(group.rows().stream().map(Row::name)));
+    double column = room(Stream.concat(table.columns().stream(), group.rows().stream()
+        .flatMap(row -> row.fields().stream()).map(field -> field.text(words -> words, value -> value))));
+    int count = table.columns().size();
+    int bands = Math.ceilDiv(count, Math.max(1, (int) ((width - names) / column)));
+    return IntStream.range(0, bands).mapToObj(band -> {
+      int from = band * count / bands;
+      int to = (band + 1) * count / bands;
+      List<Row> rows = group.rows().stream().map(row -> new Row(row.name(), row.fields().subList(from, to))).toList();
+      ValueTable part = new ValueTable(table.columns().subList(from, to), List.of(new Group("", rows)), List.of());
+      Svg title = AnswerSection.words(List.of(), List.of(group.title()), List.of(), width);
+      Svg panel = new TableFigure(part).panel(part.groups(), width, names, MIN_ROW);
+      return band == 0 ? title.above(panel, 0) : panel;
+    });
+  }
+
+  private static double room(Stream<String> texts) {
+    return MIN_SCALE * texts.mapToDouble(Text::width).max().orElse(0) + 2 * PADDING;
   }
 
   /// The most even split of the groups.
@@ -84,12 +114,11 @@ record TableFigure(ValueTable table) {
   }
 
   private static int lines(List<Group> groups) {
-    return 1 + groups.stream().mapToInt(group -> 1 + group.rows().size()).sum();
+    return 1 + groups.stream().mapToInt(group -> (group.title().isEmpty() ? 0 : 1) + group.rows().size()).sum();
   }
 
-  private Svg panel(List<Group> groups, double width, double row) {
+  private Svg panel(List<Group> groups, double width, double names, double row) {
     Svg svg = new Svg(width, lines(groups) * row, "");
-    double names = NAMES * width;
     double column = (width - names) / table.columns().size();
     double baseline = row / 2 + 4.5;
     for (int index = 0; index < table.columns().size(); index++) {
@@ -98,9 +127,12 @@ record TableFigure(ValueTable table) {
     }
     double top = row;
     for (Group group : groups) {
-      svg.rectangle("band", 0, top, width, row, "").line("grid", 0, top, width, top);
-      svg.label("value", PADDING, top + baseline, "start", group.title(), width - PADDING);
-      top += row;
+      svg.line("grid", 0, top, width, top);
+      if (!group.title().isEmpty()) {
+        svg.rectangle("band", 0, top, width, row, "");
+        svg.label("value", PADDING, top + baseline, "start", group.title(), width - PADDING);
+        top += row;
+      }
       for (Row each : group.rows()) {
         svg.label("name", PADDING, top + baseline, "start", each.name(), names - PADDING);
         for (int index = 0; index < each.fields().size(); index++) {
