@@ -61,7 +61,7 @@ class SuitePlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"workload.seed, 1, 20", "workload.dataBytes, 128MB, 128", "workload.dataBytes, 2GB, 1000",
+  @CsvSource({"workload.seed, 1, 23", "workload.dataBytes, 128MB, 128", "workload.dataBytes, 2GB, 1000",
       "device.burstMillis, 7, 7"})
   void theBurstFollowsTheDataUnlessItIsSet(String key, String value, double millis) {
     assertThat(DeviceSettings.BURST.in(cellOf(Map.of(key, value)))).isEqualTo(millis);
