@@ -11,13 +11,14 @@ settings:
   device: cloud
   device.directReads: true
   device.scaleBurst: true
+  cpu.taskMicros: 1
   durability: buffered
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2}
   memory.autoRatio: 5
   workload: {spec: a, records: 20000, update: whole-record, ageing: 3, overwrites: 0}
 phases:
-  # Each of the four blocks of an interval overwrites the data once, and so spans a compaction cycle of size-tiered.
-  - {name: run, rate: 5600, seconds: 30}
+  # Each of the four blocks of an interval spans one compaction cycle of size-tiered.
+  - {name: run, rate: 5600, seconds: 44}
 answer:
   metrics: [read-p99, read-p999]
 figures: [read-p99, read-p999]

@@ -36,6 +36,9 @@ final class EnoughWrites {
       return tooLittleGrowth(script.countedGrowth());
     }
     List<PhaseResult> after = results.subList(1, results.size());
+    if (after.isEmpty()) {
+      return Optional.empty(); // The cell is about its load.
+    }
     List<PhaseResult> warmUp = after.stream().filter(each -> each.phase().name().equals(Phase.WARM_UP)).toList();
     boolean isWarmedUp = !warmUp.isEmpty();
     long written = bytes(isWarmedUp ? warmUp : after);
