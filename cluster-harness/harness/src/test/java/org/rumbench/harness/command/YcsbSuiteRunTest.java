@@ -42,6 +42,7 @@ class YcsbSuiteRunTest {
         .containsPattern("Write amplification\n  Load .*\n  YCSB A .*\nSpace amplification, mean \\(peak\\)\n  YCSB A ")
         .containsPattern("Throughput, op/s.*\n  Load .*\n  YCSB A .*\n  YCSB C ")
         .containsPattern("p99.9, ms\n  YCSB A at [\\d,]+ op/s ");
+    assertThat(text.replace('\n', ' ')).doesNotContain("from a fresh load");
     assertThat(Files.readString(directory.resolve("figures/table.svg"))).contains("0 0 1280 720", "Simulated");
   }
 

@@ -55,7 +55,7 @@ final class WorkloadTable {
       sections.add(new Section("Read latency p99 / p99.9, ms", "%s / %s", List.of(Metric.READ_P99, Metric.READ_P999)));
     }
     for (Metric metric : named) {
-      if (!metrics().contains(metric) && !FILE_READS.contains(metric) && !OF_LOAD.containsValue(metric)) {
+      if (!metrics().contains(metric) && !FILE_READS.contains(metric) && !isOfLoad(metric)) {
         String unit = metric.unit().matches("×?") ? "" : ", " + metric.unit();
         String direction = metric.isMoreBetter() ? " (higher is better)" : "";
         sections.add(new Section(Headlines.title(metric) + unit + direction, metric));
@@ -78,6 +78,10 @@ final class WorkloadTable {
 
   static boolean isLoadAlone(Cell cell) {
     return cell.isComplete() && cell.phases().stream().allMatch(phase -> phase.name().equals(Phase.LOAD));
+  }
+
+  static boolean isOfLoad(Metric metric) {
+    return OF_LOAD.containsValue(metric);
   }
 
   private static boolean isAgeing(RunRecord run, Cell cell) {
