@@ -77,6 +77,12 @@ public final class AgedStore {
     return successful(window, WRITES) < enough;
   }
 
+  /// Whether under a tenth of the operations of its latency phase were writes.
+  public static boolean hardlyWritesInRun(Cell cell) {
+    return cell.phase(Phase.RUN).filter(run -> 10 * successful(Stream.of(run), WRITES) < run.okOperations())
+        .isPresent();
+  }
+
   private static long successful(Stream<Phase> phases, Set<String> operations) {
     return phases.flatMap(phase -> phase.operations().stream())
         .filter(count -> operations.contains(count.operation()))

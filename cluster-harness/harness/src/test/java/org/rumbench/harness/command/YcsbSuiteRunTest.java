@@ -38,11 +38,16 @@ class YcsbSuiteRunTest {
     command("report", run.toString(), "--figures", directory.resolve("figures").toString());
 
     String text = RunText.firstScreen(RunStore.load(run));
-    assertThat(text).contains("Simulated on cloud disks", "R=2, W=2")
+    assertThat(text)
         .containsPattern("Write amplification\n  Load .*\n  YCSB A .*\nSpace amplification, mean \\(peak\\)\n  YCSB A ")
         .containsPattern("Throughput, op/s.*\n  Load .*\n  YCSB A .*\n  YCSB C ")
         .containsPattern("p99.9, ms\n  YCSB A at [\\d,]+ op/s ");
     assertThat(text.replace('\n', ' ')).doesNotContain("from a fresh load");
+    assertThat(text.replace('\n', ' '))
+        .contains("Simulated on cloud disks", "R=2, W=2", "under 10 % writes include few compactions")
+        .doesNotContain("5 repeats");
+    assertThat(RunStore.load(run).record().cells()).filteredOn(cell -> cell.sweep().containsValue("load"))
+        .hasSize(2).allMatch(cell -> cell.marks().isEmpty());
     assertThat(Files.readString(directory.resolve("figures/table.svg"))).contains("0 0 1280 720", "Simulated");
   }
 

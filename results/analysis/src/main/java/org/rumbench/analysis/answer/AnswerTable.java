@@ -53,6 +53,7 @@ public record AnswerTable(
   public static final String FLOOR_NOTE = "The no-op engine stores nothing.";
 
   static final String MODELLED = "Simulated times are modelled, not measured.";
+  static final String NEEDS_REPEATS = "Some values are not compared: " + PairEvidence.NEEDS_REPEATS + ".";
   static final AnswerTable NONE = new AnswerTable(List.of(), List.of(), false, List.of(), "");
   static final StudyView.Labels NO_LABELS = new StudyView.Labels("", _ -> "");
 
@@ -229,7 +230,7 @@ public record AnswerTable(
         .filter(entry -> entry.placing.kind() == Placing.Kind.NOT_COMPARED)
         .flatMap(entry -> entry.verdicts.stream()).toList();
     if (uncompared.stream().anyMatch(pair -> pair.obstacle().equals(PairEvidence.NEEDS_REPEATS))) {
-      notes.add("Some values are not compared: " + PairEvidence.NEEDS_REPEATS + ".");
+      notes.add(NEEDS_REPEATS);
     }
     if (uncompared.stream().anyMatch(PairVerdict::lacksMetric)) {
       notes.add("Memory per key is not compared for a design that may keep its index in a cache.");

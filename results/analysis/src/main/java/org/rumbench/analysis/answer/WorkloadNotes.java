@@ -24,7 +24,11 @@ final class WorkloadNotes {
       notes.add("The amplification of " + (hasLoad ? "" : "the load and of ") + "overwrites comes from the prepared "
           + "stores: one engine per design, without the cluster. It does not hold for inserts into an aged store.");
     }
-    general.stream().filter(note -> !note.equals(AnswerTable.MODELLED)).forEach(notes::add);
+    if (metrics.stream().anyMatch(Metric::isLatency) && cells.stream().anyMatch(AgedStore::hardlyWritesInRun)) {
+      notes.add("The tails of a workload with under 10 % writes include few compactions.");
+    }
+    general.stream().filter(note -> !List.of(AnswerTable.MODELLED, AnswerTable.NEEDS_REPEATS).contains(note))
+        .forEach(notes::add);
     notes.add(departures(cells));
     notes.add(Headlines.hasBinding(CellSummary.of(run), metrics) ? Headlines.BINDING : "");
     return notes.stream().filter(note -> !note.isEmpty()).toList();

@@ -13,8 +13,11 @@ import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.text.Groups;
+import org.rumbench.analysis.verdict.PairVerdict;
+import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.analysis.warning.MissingValue;
+import org.rumbench.analysis.warning.RunWarnings;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
@@ -155,6 +158,17 @@ final class WorkloadTable {
   /// The workloads of a single design are no rivals.
   private AnswerTable.Entry entry(CellSummary own, Metric metric) {
     AnswerTable.Entry entry = AnswerTable.entry(rivals, own, metric);
-    return rivals.isOfOneDesign() ? entry.withoutVerdicts() : entry;
+    return rivals.isOfOneDesign() ? entry.withoutVerdicts() : undecidedAsTie(entry);
+  }
+
+  /// A pair that only more data could decide shows no significant difference.
+  private static AnswerTable.Entry undecidedAsTie(AnswerTable.Entry entry) {
+    if (entry.placing().kind() != Placing.Kind.NOT_COMPARED
+        || !entry.verdicts().stream().allMatch(RunWarnings::needsMoreData)) {
+      return entry;
+    }
+    boolean isWorse = entry.verdicts().stream().anyMatch(PairVerdict::isWorse);
+    Placing placing = Placing.of(isWorse ? Placing.Kind.WORSE : Placing.Kind.NO_DIFFERENCE);
+    return new AnswerTable.Entry(entry.estimate(), placing, entry.hasWarning(), entry.verdicts());
   }
 }
