@@ -3,6 +3,7 @@ package org.rumbench.wisckey;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.KeyPredicate;
+import org.rumbench.engine.Spares;
 import org.rumbench.lsm.core.LsmCursor;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.StorageException;
@@ -17,7 +18,7 @@ import org.rumbench.storage.StorageException;
 /// closing releases all of it, while a fetch that has begun still ends in the page cache.
 ///
 /// Direct reads take no hints. There, the first value that is asked for and not yet in the [PrefetchBuffer] has the
-/// values of all rows ahead read into it, concurrently. A value over [#MAX_AHEAD_BYTES] is read alone.
+/// values of the rows ahead read into it, concurrently, up to [#MAX_AHEAD_BYTES]. A larger value is read alone.
 ///
 /// After [#willRead] only the announced values are prefetched, and they alone count towards the depth.
 ///
@@ -25,7 +26,8 @@ import org.rumbench.storage.StorageException;
 /// instead of using 32 threads, which saves a thread and a copy for each value. With direct reads it waits for a whole
 /// batch, so that no read outlives a call.
 final class PrefetchingCursor extends ValueCursor {
-  /// Bytes of rows and wanted values at which no further row is taken; the first one is always taken.
+  /// Bytes of rows and wanted values at which no further row is taken; the first one is always taken. A power of
+  /// two, so that a [PrefetchBuffer] never grows beyond it.
   static final int MAX_AHEAD_BYTES = 4 * 1024 * 1024;
   /// Rows that the first look-ahead takes.
   private static final int FIRST_WINDOW = 4;
@@ -37,6 +39,7 @@ final class PrefetchingCursor extends ValueCursor {
   private final int depth;
   private final ReadAhead readAhead;
   private final ValuePointer wanted = new ValuePointer();
+  private final Spares<PrefetchBuffer> buffers;
   private @Nullable PrefetchBuffer buffer;
 
   /// A ring of rows: `ahead` of them starting at `first`, including the current one if it was taken ahead.
@@ -56,8 +59,9 @@ final class PrefetchingCursor extends ValueCursor {
   private @Nullable StorageException failure;
 
   /// Takes over the cursor and one reference on the segments; `depth` is 1 or more.
-  PrefetchingCursor(LsmCursor tree, SegmentSet segments, IoPurpose purpose, int depth) {
+  PrefetchingCursor(LsmCursor tree, SegmentSet segments, IoPurpose purpose, int depth, Spares<PrefetchBuffer> buffers) {
     super(tree, segments, purpose);
+    this.buffers = buffers;
     this.tree = tree;
     this.purpose = purpose;
     this.depth = depth;
@@ -133,17 +137,36 @@ final class PrefetchingCursor extends ValueCursor {
       return false;
     }
     if (buffer == null) {
-      buffer = new PrefetchBuffer(purpose);
+      buffer = buffers.take();
     }
     if (!buffer.covers(pointer)) {
-      for (int i = 0; i < ahead; i++) {
-        if (decodeWanted(row((first + i) % rows.length)) && wanted.length() <= MAX_AHEAD_BYTES) {
-          readAhead.want(wanted);
-        }
-      }
-      readAhead.readInto(buffer);
+      wantBatch();
+      readAhead.readInto(buffer, purpose);
     }
     return buffer.copy(pointer, target);
+  }
+
+  /// Requests the values of the next rows that fit the buffer, with the gaps that may be read between them.
+  private void wantBatch() {
+    long batchBytes = 0;
+    for (int i = 0; i < ahead; i++) {
+      if (decodeWanted(row((first + i) % rows.length)) && wanted.length() <= MAX_AHEAD_BYTES) {
+        if (batchBytes + wanted.length() > MAX_AHEAD_BYTES) {
+          return;
+        }
+        readAhead.want(wanted);
+        batchBytes += wanted.length() + ReadAhead.GAP_BYTES;
+      }
+    }
+  }
+
+  @Override
+  void onClosed() {
+    if (buffer != null) {
+      buffer.clear();
+      buffers.giveBack(buffer);
+      buffer = null;
+    }
   }
 
   private boolean nextOfTree() {

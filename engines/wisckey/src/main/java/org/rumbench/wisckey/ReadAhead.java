@@ -1,5 +1,7 @@
 package org.rumbench.wisckey;
 
+import org.rumbench.storage.IoPurpose;
+
 /// Turns the records that will be read soon into hints or reads. Neighbouring records become one range, in
 /// whatever order they were requested: rows that were written at about the same time are close to each other, though
 /// seldom in the order of their keys. One owner; allocates nothing. Costs an insertion sort of the requested records: a
@@ -9,7 +11,7 @@ package org.rumbench.wisckey;
 /// written: its bytes have just passed through the cache.
 final class ReadAhead {
   /// Ranges this close to each other are merged: reading a page between them costs less than another request.
-  private static final int GAP_BYTES = 4 * 1024;
+  static final int GAP_BYTES = 4 * 1024;
   /// With its first and last page, such a range is still one direct read. Longer ones are read in parts, one by one.
   private static final int MAX_MERGED_READ_BYTES = 124 * 1024;
   private static final Ranges HINT = (segment, offsetBytes, lengthBytes) -> {
@@ -55,10 +57,10 @@ final class ReadAhead {
   }
 
   /// Reads what was requested since the last call into `buffer`, in place of what that held.
-  void readInto(PrefetchBuffer buffer) {
+  void readInto(PrefetchBuffer buffer, IoPurpose purpose) {
     buffer.clear();
     merge(MAX_MERGED_READ_BYTES, buffer);
-    buffer.fill();
+    buffer.fill(purpose);
   }
 
   private void merge(long maxBytes, Ranges ranges) {

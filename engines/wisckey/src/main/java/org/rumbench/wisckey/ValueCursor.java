@@ -63,6 +63,9 @@ abstract sealed class ValueCursor implements Cursor permits PointerCursor, Prefe
     return false;
   }
 
+  /// Gives back what its kind holds; called once.
+  void onClosed() {}
+
   /// The next row is one that was taken ahead.
   final void take(AheadRow row) {
     taken = row;
@@ -148,6 +151,7 @@ abstract sealed class ValueCursor implements Cursor permits PointerCursor, Prefe
   public final void close() {
     if (!isClosed) {
       isClosed = true;
+      onClosed();
       tree.close();
       segments.release();
     }

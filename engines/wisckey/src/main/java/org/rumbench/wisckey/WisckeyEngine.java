@@ -40,6 +40,7 @@ final class WisckeyEngine extends ForwardingEngine {
   /// Clients' point reads that looked into the log.
   private final LongAdder clientReads = new LongAdder();
   private final int scanPrefetch;
+  private final Spares<PrefetchBuffer> prefetchBuffers = new Spares<>(PrefetchBuffer::new);
 
   WisckeyEngine(WisckeyOptions options, LsmTree tree, ValueLog log, Maintenance collector) {
     super(tree);
@@ -197,7 +198,7 @@ final class WisckeyEngine extends ForwardingEngine {
   private Cursor cursorOver(LsmCursor cursor, SegmentSet segments, IoPurpose purpose) {
     return scanPrefetch == 0
         ? new PointerCursor(cursor, segments, purpose)
-        : new PrefetchingCursor(cursor, segments, purpose, scanPrefetch);
+        : new PrefetchingCursor(cursor, segments, purpose, scanPrefetch, prefetchBuffers);
   }
 
   @Override

@@ -129,6 +129,16 @@ final class DirectPrefetchTest {
   }
 
   @Test
+  void aBatchEndsBeforeTheValueThatWouldExceedTheBuffer() {
+    int valueBytes = 3 << 20;
+    load(4, valueBytes, i -> i);
+    reopen(16);
+    readValues(2);
+
+    assertThat(watched.logReads().stream().mapToLong(WatchedStorage.Access::length).sum()).isLessThan(3L * valueBytes);
+  }
+
+  @Test
   void aTransferReadsOnlyTheAnnouncedValuesUnderItsOwnPurpose() {
     load(400, 8000, i -> i);
     reopen(16);
