@@ -351,6 +351,21 @@ final class RangeDeleteTest {
   }
 
   @Test
+  void aMemoryTargetBoundsPurgeableRangeTombstonesInALargeTree() {
+    TestStore store = open(new SizeTieredFactory(), Map.of("memoryTargetBytes", "128k"), Long.MAX_VALUE);
+    put(store, 0, 20 * RECORDS);
+    settle(store);
+    deleteNarrowRanges(store);
+    assertThat(store.engine().metrics().debtBytes()).isZero();
+
+    store.purge(version);
+
+    assertThat(store.engine().metrics().debtBytes()).isPositive();
+    settle(store);
+    assertThat(store.engine().metrics().debtBytes()).isZero();
+  }
+
+  @Test
   void aPurgeWithoutRoomLetsOtherCompactionsRun() {
     TestStore store = open(new SizeTieredFactory(), Map.of(), 2 << 20);
     put(store, 0, RECORDS);

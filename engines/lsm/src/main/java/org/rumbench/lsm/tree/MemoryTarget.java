@@ -10,6 +10,7 @@ import org.rumbench.lsm.table.TableOptions;
 public final class MemoryTarget {
   /// The memory of a block index per data block, with a typical separator.
   public static final int BLOCK_INDEX_ENTRY_BYTES = 22;
+  private static final long MAX_PURGEABLE_RANGE_BYTES = 64 << 20;
 
   private final LsmOptions options;
 
@@ -42,6 +43,11 @@ public final class MemoryTarget {
     return options.memoryTargetBytes() == 0
         ? options.blockCacheBytes()
         : Math.min(options.blockCacheBytes(), BudgetOptions.MIN_BLOCK_CACHE_BYTES);
+  }
+
+  /// The most that purgeable range tombstones may take however large the tree is, unless the memtables take more.
+  long maxPurgeableRangeBytes() {
+    return options.memoryTargetBytes() == 0 ? MAX_PURGEABLE_RANGE_BYTES : options.memoryTargetBytes() / 10;
   }
 
   private long leftBytes() {

@@ -24,7 +24,7 @@ import org.rumbench.lsm.table.Table;
 /// have hidden records, then the holder, whose rewrite purges the tombstones. It takes the holder that frees the most
 /// memory per byte rewritten.
 ///
-/// P1: the limit grows with the tables, so the bytes rewritten per tombstone do not grow with the tree.
+/// P1: up to the cap of [MemoryTarget], the limit grows with the tables, so the bytes rewritten per tombstone do not.
 /// P2: every rewrite purges a tombstone or leaves one with fewer tables to wait for, so rewrites terminate.
 final class RangePurge {
   private static final String REASON = "purgeable range tombstones";
@@ -55,7 +55,9 @@ final class RangePurge {
 
   /// An estimate of the bytes to rewrite until the limit holds; 0 exactly when it does.
   static long debtBytes(LsmParts tree, TableSet tables, long purgeableVersion) {
-    long limitBytes = Math.max(tree.memoryTarget().memtableBytes(), tables.fileBytes() / TABLE_BYTES_PER_MEMORY_BYTE);
+    MemoryTarget target = tree.memoryTarget();
+    long shareBytes = Math.min(tables.fileBytes() / TABLE_BYTES_PER_MEMORY_BYTE, target.maxPurgeableRangeBytes());
+    long limitBytes = Math.max(target.memtableBytes(), shareBytes);
     if (tables.rangeTombstones().memoryBytes() <= limitBytes) {
       return 0;
     }
