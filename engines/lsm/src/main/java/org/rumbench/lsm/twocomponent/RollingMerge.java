@@ -11,6 +11,8 @@ import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.lsm.core.TreeMerge;
 import org.rumbench.lsm.core.TreeParts;
+import org.rumbench.lsm.log.RecordCommitLog;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.lsm.manifest.VersionEdit;
 import org.rumbench.lsm.merge.MergeWalk;
 import org.rumbench.lsm.merge.OutsideSources;
@@ -37,6 +39,7 @@ import org.rumbench.storage.StorageFile;
 /// edit, and one change of [TreeState], replaces them. T4: what is merged was durable in the log before, because a
 /// power cut between two subtrees must not keep a later write and lose an earlier one; during recovery, which reads
 /// logs that may never have been synced, all subtrees of the memory tree are therefore published in one step instead.
+/// That needs room for a second C1. Without it, recovery syncs those logs and publishes subtree by subtree.
 ///
 /// Source: O'Neil, Cheng, Gawlick, O'Neil, *The Log-Structured Merge-Tree*, Acta Informatica 1996; Petrov, *Database
 /// Internals*, 2019, chapter 7.
@@ -58,6 +61,7 @@ final class RollingMerge extends TreeMerge {
   private final TwoComponentOptions options;
   private final @Nullable MemtableSlot memory;
   private final boolean isOneStep;
+  private final boolean isRecoveryInSteps;
   private final KeyPredicate unwanted;
   private final List<Subtree> inputs = new ArrayList<>();
   private final List<Subtree> outputs = new ArrayList<>();
@@ -87,10 +91,17 @@ final class RollingMerge extends TreeMerge {
     this.unwanted = unwanted;
     this.tree = tree;
     this.memory = memory;
-    this.isOneStep = !tree.isRecovered();
+    this.isRecoveryInSteps = !tree.isRecovered() && !hasRoomForOneStep(tree, options);
+    this.isOneStep = !tree.isRecovered() && !isRecoveryInSteps;
     if (memory != null) {
       memory.memtable().retain();
     }
+  }
+
+  /// Pages take more room than the memory tree does, and a stop may begin a further file.
+  private static boolean hasRoomForOneStep(TreeParts<DiskTree> tree, TwoComponentOptions options) {
+    long diskBytes = tree.states().peek().disk().fileBytes();
+    return tree.storage().usableBytes() >= diskBytes + 2 * (options.memtableBytes() + options.subtreeBytes());
   }
 
   @Override
@@ -126,13 +137,37 @@ final class RollingMerge extends TreeMerge {
     if (isOneStep) {
       return go(Phase.CHOOSE);
     }
+    if (isRecoveryInSteps) {
+      return await(syncReplayedLogs(), Phase.CHOOSE);
+    }
     Completion logged = tree.groupCommit().sync();
     return await(logged, Phase.CHOOSE);
+  }
+
+  private Completion syncReplayedLogs() {
+    List<Completion> syncs = new ArrayList<>();
+    for (String name : tree.storage().list()) {
+      if (FileNumbers.parse(name, RecordCommitLog.EXTENSION) >= 0) {
+        StorageFile log = tree.storage().open(name, IoPurpose.RECOVERY);
+        Completion synced = new Completion();
+        synced.onDone(_ -> log.release());
+        log.sync(synced);
+        syncs.add(synced);
+      }
+    }
+    Completion logNames = new Completion();
+    tree.storage().syncNames(logNames);
+    syncs.add(logNames);
+    return allOf(syncs);
   }
 
   /// Moves the cursor to the next subtree for which memory has something, and includes small neighbours after it, as a
   /// B-tree merges nodes that are less than half full.
   private Step choose() {
+    Completion removal = isRecoveryInSteps ? tree.removalRunning() : null;
+    if (removal != null) {
+      return await(removal, Phase.CHOOSE);
+    }
     DiskTree disk = tree.states().peek().disk();
     Subtree[] all = disk.subtrees();
     int first = firstToMerge(disk);

@@ -126,7 +126,8 @@ public final class TwoComponentMutants {
         SourceMutant.of("recovery-merges-in-many-steps",
                 "what a torn log still held is published piece by piece",
                 KnownBug.LOG_HOLE)
-            .with(TWO + "RollingMerge.java", "this.isOneStep = !tree.isRecovered();", "this.isOneStep = false;"));
+            .with(TWO + "RollingMerge.java", "this.isOneStep = !tree.isRecovered() && !isRecoveryInSteps;",
+                "this.isOneStep = false;"));
   }
 
   private void deletions() {
