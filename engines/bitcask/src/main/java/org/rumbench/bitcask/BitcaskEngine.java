@@ -349,8 +349,9 @@ final class BitcaskEngine extends FramedEngine {
 
   private Completion runWhatIsOwed() {
     frame.checkWritable();
-    maintenance.checkRoom();
-    return maintenance.ensureRunning();
+    Completion settled = new Completion();
+    maintenance.ensureRunning().onDone(failure -> settled.settle(failure != null ? failure : maintenance.lackOfRoom()));
+    return settled;
   }
 
   private JobHandle submit(String name, Supplier<@Nullable Completion> start) {

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.bitcask.file.HintDescriptor;
 import org.rumbench.bitcask.file.Segment;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.runtime.Completion;
@@ -21,9 +20,6 @@ import org.rumbench.storage.StorageFullException;
 ///
 /// State is guarded by the store's lock, except for the running tasks, which belong to the current slice.
 final class Maintenance {
-  /// With a usual key.
-  private static final double HINT_ENTRY_BYTES = HintDescriptor.KEY_OFFSET + 32;
-
   private final BitcaskStore store;
   private final ArrayDeque<Segment> toSeal = new ArrayDeque<>();
   private final ArrayDeque<Segment> toHint = new ArrayDeque<>();
@@ -117,13 +113,16 @@ final class Maintenance {
     return !toSeal.isEmpty() || !toHint.isEmpty() || fullMerge != null || !dueInputs().isEmpty();
   }
 
-  /// Under the lock. A merge without room is postponed, until writers would have to wait for it.
+  /// Under the lock. What a merge has no room for is postponed, until writers would have to wait for it.
   private List<Segment> dueInputs() {
     List<Segment> inputs = plannedInputs();
-    return inputs.isEmpty() || lackOfRoom(inputs) == null || store.planOfAllClosed().lateBytes() > store.options.maximumDeadBytes()
-            || store.stalls.isStalledByTombstones()
-        ? inputs
-        : List.of();
+    if (MergeRoom.lackFor(store, inputs) == null) {
+      return inputs;
+    }
+    List<Segment> fitting = MergeRoom.fittingPart(store, inputs);
+    boolean isAwaited = store.planOfAllClosed().lateBytes() > store.options.maximumDeadBytes()
+        || store.stalls.isStalledByTombstones();
+    return fitting.isEmpty() && isAwaited ? inputs : fitting;
   }
 
   private List<Segment> plannedInputs() {
@@ -131,21 +130,10 @@ final class Maintenance {
     return ids.isEmpty() ? List.of() : sealedSegments().stream().filter(segment -> ids.contains(segment.id)).toList();
   }
 
-  /// A merge cannot be taken back once it has begun, so its copies and their hint files must fit before, and as much of a
-  /// segment for concurrent writes.
-  private @Nullable StorageFullException lackOfRoom(List<Segment> inputs) {
-    long neededBytes = (long) inputs.stream()
-        .mapToDouble(input -> input.liveBytes * (1 + HINT_ENTRY_BYTES * input.recordCount / Math.max(1.0, (double) input.totalBytes))).sum();
-    return StorageFullException.unlessFitting("a merge", neededBytes + Math.min(neededBytes, store.options.segmentBytes()), store.storage);
-  }
-
-  /// Throws if a merge is postponed.
-  void checkRoom() {
+  /// Why a merge is postponed; null if none is.
+  @Nullable StorageFullException lackOfRoom() {
     synchronized (store.lock) {
-      StorageFullException full = isRunning ? null : lackOfRoom(plannedInputs());
-      if (full != null) {
-        throw full;
-      }
+      return isRunning ? null : MergeRoom.lackFor(store, plannedInputs());
     }
   }
 
@@ -239,7 +227,10 @@ final class Maintenance {
     if (present == null) {
       Segment waiting;
       synchronized (store.lock) {
-        waiting = toHint.poll();
+        // A segment that stays without its hint file is loaded from its records.
+        do {
+          waiting = toHint.poll();
+        } while (waiting != null && !MergeRoom.fitsHint(store, waiting));
       }
       present = waiting == null ? null : new HintTask(store, waiting);
       hinting = present;
@@ -286,7 +277,7 @@ final class Maintenance {
         return input.corruption;
       }
     }
-    return lackOfRoom(inputs);
+    return MergeRoom.lackFor(store, inputs);
   }
 
   /// Ends the job unless more work has arrived meanwhile, and notifies those who waited for its end.

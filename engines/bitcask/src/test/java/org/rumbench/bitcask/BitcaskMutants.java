@@ -63,7 +63,7 @@ final class BitcaskMutants {
                 KnownBug.DELETE_MARKER_DROPPED_EARLY)
             .with(BITCASK + "MergeTask.java",
                 "(from.isTombstone() || isExpired) && from.version <= purgeVersion", "from.version < Long.MIN_VALUE")
-            .with(BITCASK + "file/Segment.java", "(highestIdleVersion <= purgeVersion ? idleBytes : 0)", "0"));
+            .with(BITCASK + "file/Segment.java", " + purgeableBytes(purgeVersion);", ";"));
     plant("model", 2,
         SourceMutant.of("merge-forgets-what-came-meanwhile", "a merge moves keys that were written or deleted since",
                 KnownBug.DELETE_RACES_MERGE)

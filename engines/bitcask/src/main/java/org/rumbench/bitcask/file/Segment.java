@@ -93,7 +93,12 @@ public final class Segment {
   public long garbageBytes(long purgeVersion) {
     long deadBytes = totalBytes - liveBytes;
     long shadowingBytes = highestTombstoneVersion <= purgeVersion ? tombstoneBytes - idleBytes : 0;
-    return deadBytes + Math.min(deadBytes, shadowingBytes) + (highestIdleVersion <= purgeVersion ? idleBytes : 0);
+    return deadBytes + Math.min(deadBytes, shadowingBytes) + purgeableBytes(purgeVersion);
+  }
+
+  /// The bytes of its tombstones that shadow nothing, once a merge would drop all of them.
+  public long purgeableBytes(long purgeVersion) {
+    return highestIdleVersion <= purgeVersion ? idleBytes : 0;
   }
 
   /// When the last of its values that expire does so; 0 if none does.
