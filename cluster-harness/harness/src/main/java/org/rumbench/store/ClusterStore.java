@@ -44,7 +44,8 @@ public final class ClusterStore implements Store {
   private final ClusterClient client;
   /// Null if the nodes run elsewhere.
   private final @Nullable EmbeddedCluster nodes;
-  private final Runnable beforePut;
+  /// Null if the nodes run elsewhere.
+  private final @Nullable StoreDirectory directory;
   private final Runnable onClose;
   /// Sent with each request, because running nodes may have other defaults.
   private final ClusterConfig.Quorums quorums;
@@ -59,10 +60,10 @@ public final class ClusterStore implements Store {
   private boolean isClosed;
 
   private ClusterStore(ClusterClient client, @Nullable EmbeddedCluster nodes, Configuration settings,
-      Runnable beforePut, Runnable onClose) {
+      @Nullable StoreDirectory directory, Runnable onClose) {
     this.client = client;
     this.nodes = nodes;
-    this.beforePut = beforePut;
+    this.directory = directory;
     this.onClose = onClose;
     this.quorums = StoreSettings.cluster(settings).quorums();
     this.level = Levels.ofRequests(settings);
@@ -71,7 +72,7 @@ public final class ClusterStore implements Store {
 
   /// A store of running nodes, which closes `cluster`. It has neither [#settle] nor [#bytes].
   public static ClusterStore of(RemoteCluster cluster, Configuration settings) {
-    return new ClusterStore(cluster.client(), null, settings, () -> {}, cluster::close);
+    return new ClusterStore(cluster.client(), null, settings, null, cluster::close);
   }
 
   /// Starts the nodes that have their data in `directory`, or makes new ones there.
@@ -85,7 +86,7 @@ public final class ClusterStore implements Store {
           setup.cluster(), specs, runtime, Entropy.of(1), setup.settings().intOf("cluster.basePort"));
       started = cluster;
       checkClock(cluster, runtime.environment("store", loop.executor(), Entropy.of(1)).clock());
-      return new ClusterStore(cluster.connect(loop), cluster, setup.settings(), directory::beforePut, () -> {
+      return new ClusterStore(cluster.connect(loop), cluster, setup.settings(), directory, () -> {
         try (directory; runtime; loop; cluster) {
           drain(cluster, setup.durability());
         }
@@ -122,7 +123,9 @@ public final class ClusterStore implements Store {
   @Override
   public void put(byte[] key, byte[] value) {
     Arguments.checkKey(key);
-    beforePut.run();
+    if (directory != null) {
+      directory.beforePut();
+    }
     execute(request -> request.put(new UnsafeBuffer(key), 0, key.length, new UnsafeBuffer(value), 0, value.length)
         .overwriting(), ClientOperation::outcome);
     clientBytes.add((long) key.length + value.length);
@@ -131,6 +134,9 @@ public final class ClusterStore implements Store {
   @Override
   public void delete(byte[] key) {
     Arguments.checkKey(key);
+    if (directory != null) {
+      directory.beforeDelete(this, key.length, false);
+    }
     execute(request -> request.delete(new UnsafeBuffer(key), 0, key.length).overwriting(), ClientOperation::outcome);
     clientBytes.add(key.length);
   }

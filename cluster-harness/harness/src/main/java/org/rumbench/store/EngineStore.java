@@ -147,6 +147,10 @@ public final class EngineStore implements Store {
 
   @Override
   public void delete(byte[] key) {
+    Arguments.checkKey(key);
+    if (directory != null) {
+      directory.beforeDelete(this, key.length, false);
+    }
     write(RecordKind.TOMBSTONE, key, key);
   }
 
@@ -161,6 +165,9 @@ public final class EngineStore implements Store {
     byte[] first = from.length == 0 ? LOWEST_KEY : from;
     if (Arrays.compareUnsigned(first, to) < 0) {
       Arguments.checkKey(to);
+      if (directory != null) {
+        directory.beforeDelete(this, first.length + to.length, true);
+      }
       write(RecordKind.RANGE_TOMBSTONE, first, to);
     }
   }

@@ -24,8 +24,9 @@ import java.util.Optional;
 /// **Durability.** By default a write survives `kill -9` once it returns, but not a power cut; see the setting
 /// `durability`.
 ///
-/// **Full disk.** A store that has filled its disk can be reopened, read and emptied. A put is refused unless the disk
-/// has room for the reserve that this takes: 8 MiB and the memtables, for each engine.
+/// **Full disk.** A store that has filled its disk can be reopened and read, and deletes free its space. A put is
+/// refused unless the disk has room for the reserve that this takes: 8 MiB, the memtables and two segments or subtrees,
+/// for each engine. A delete is refused if the design cannot reclaim space before the tombstones use up that room.
 ///
 /// | Exception | Cause |
 /// |---|---|

@@ -34,6 +34,19 @@ final class StoreFullDiskTest {
     assertThat(PrivateMount.tmpfs(directory, sizeMiB).run(getClass(), design)).endsWith("emptied\n");
   }
 
+  /// The sizes of a record make recovery or the deletes need more room than the values alone would. Whether Bitcask can
+  /// delete long keys depends on how much its recovery had to write.
+  @ParameterizedTest
+  @Tag("deep")
+  @CsvSource({
+      "two-component, 16, 1000, emptied", "bitcask, 16, 20, emptied", "bitcask, 16, 50, emptied",
+      "size-tiered, 500, 100, emptied", "bitcask, 500, 100, emptied|refused"})
+  void aFullStoreOpensAgainWhateverItsDeletesTake(String design, String keyBytes, String valueBytes, String ending)
+      throws IOException {
+    assertThat(PrivateMount.tmpfs(directory, 64).run(FullStore.class, design, keyBytes, valueBytes))
+        .containsPattern("(" + ending + ")\n$");
+  }
+
   @Test
   void aClosedStoreWithRoomKeepsNoReserve() {
     try (Store _ = open("leveled", directory)) {
@@ -84,7 +97,7 @@ final class StoreFullDiskTest {
   }
 
   /// A compaction that began before the deletes may lack the room for its output.
-  private static void settle(Store store) {
+  static void settle(Store store) {
     try {
       store.settle();
     } catch (StorageFullException _) {

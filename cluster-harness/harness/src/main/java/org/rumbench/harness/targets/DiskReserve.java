@@ -3,7 +3,6 @@ package org.rumbench.harness.targets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.rumbench.cluster.replica.JitteredOptions;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.storage.StorageException;
@@ -15,26 +14,36 @@ public final class DiskReserve {
   /// What the start of an engine needs besides its flushes, and what makes a restart worthwhile.
   public static final int SLACK_BYTES = 8 << 20;
 
+  /// What a start writes although its logs are empty, such as a manifest.
+  private static final int METADATA_BYTES = 2 << 20;
+
   private final Path directory;
   private final Path file;
   private final long wholeBytes;
+  private final long floorBytes;
 
   /// The reserve in `directory` for `engineCount` engines of `setup`.
   public DiskReserve(Path directory, StoreSetup setup, int engineCount) {
     this.directory = directory.toAbsolutePath();
     this.file = directory.resolve("reserve");
-    this.wholeBytes = engineCount * (SLACK_BYTES + flushedBytes(setup));
-  }
-
-  /// Recovery flushes all memtables that the log holds.
-  private static long flushedBytes(StoreSetup setup) {
     EngineOptions largest = setup.settings().target().isBare()
         ? setup.options()
         : new JitteredOptions(setup.cluster().jitter(), setup.options()).extremes().getLast();
-    Map<String, String> options = largest.texts();
-    long memtableBytes = options.containsKey("memtableBytes") ? largest.longOf("memtableBytes") : 0;
-    long immutableCount = options.containsKey("maxImmutableMemtables") ? largest.longOf("maxImmutableMemtables") : 1;
-    return memtableBytes * (1 + immutableCount);
+    // Recovery flushes all memtables that the log holds, or copies the last segment and writes its hint file.
+    long flushedBytes = option(largest, "memtableBytes", 0) * (1 + option(largest, "maxImmutableMemtables", 1));
+    long copiedBytes = 2 * option(largest, "segmentBytes", 0);
+    long rewrittenBytes = 2 * option(largest, "subtreeBytes", 0);
+    this.wholeBytes = engineCount * (SLACK_BYTES + flushedBytes + copiedBytes + rewrittenBytes);
+    this.floorBytes = engineCount * (METADATA_BYTES + option(largest, "logReserveBytes", 0) + rewrittenBytes);
+  }
+
+  private static long option(EngineOptions options, String name, long ifAbsent) {
+    return options.texts().containsKey(name) ? options.longOf(name) : ifAbsent;
+  }
+
+  /// The free space that engines with empty logs need to take a write, and to start again after it.
+  public long floorBytes() {
+    return floorBytes;
   }
 
   /// What a start needs.
