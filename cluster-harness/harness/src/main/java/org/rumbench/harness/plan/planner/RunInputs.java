@@ -159,7 +159,7 @@ public final class RunInputs {
   }
 
   /// Only the properties of a workload count, since some stored ones also have a `notice`.
-  private static List<@Nullable Object> filesIn(YamlValue inputs) {
+  private static List<?> filesIn(YamlValue inputs) {
     YamlValue workloads = inputs.get("workloads").mapEntries((_, workload) -> workload.get("properties"));
     return Stream.of(inputs.get("experiment"), workloads, inputs.get("traces")).map(YamlValue::plain).toList();
   }

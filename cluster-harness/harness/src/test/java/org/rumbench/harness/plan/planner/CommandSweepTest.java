@@ -186,11 +186,6 @@ class CommandSweepTest {
         .noneMatch(notice -> notice.contains("workload.update"));
   }
 
-  private PlannedRun again(PlannedRun run, Map<String, String> recorded) throws IOException {
-    Files.writeString(directory.resolve(RunInputs.FILE), RunInputs.text(run, "", Map.of()));
-    return RunInputs.read(directory).plan(recorded, Map.of(), null);
-  }
-
   @Test
   void aSweepThatDoesNotReachADesignSaysSo() {
     Map<String, String> given = Map.of("engines", "leveled,wisckey", "engine.leveled.bloomBitsPerKey", "10",

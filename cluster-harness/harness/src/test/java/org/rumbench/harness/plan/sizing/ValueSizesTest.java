@@ -30,8 +30,6 @@ class ValueSizesTest {
   private static final List<String> SIZES =
       List.of("memtableBytes", "baseLevelBytes", "tableBytes", "blockCacheBytes", "maxImmutableMemtables");
   private static final String MEMTABLE = "engine.wisckey.memtableBytes";
-  private static final String READ_AHEAD = "engine.wisckey.scanReadAheadBytes";
-  private static final String LOG_RATIO = "engine.wisckey.memtableLogRatio";
 
   private final Path directory;
   private final Plans plans;
