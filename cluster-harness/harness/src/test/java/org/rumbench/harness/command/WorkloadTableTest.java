@@ -51,6 +51,13 @@ class WorkloadTableTest {
   }
 
   @Test
+  void tailsOfGetsThatMeetFewCompactionsAreTies() throws IOException {
+    assertThat(RunText.firstScreen(load(SUITE))).containsPattern("  YCSB D at 12,753 op/s .* \\[3.24] / ")
+        .as("without writes, and for scans").containsPattern("  YCSB C at 6,375 op/s .*  1.65 / ")
+        .containsPattern("  YCSB E \\(scans\\) at 798 op/s .*  45.2 / ");
+  }
+
+  @Test
   void theReportBeginsWithTheTableAndExportsItAsASlide() throws IOException {
     StoredRun run = load(SUITE);
     ReportPage.Export figures = ReportPage.figuresWithData(run, Studies.views(run), null);

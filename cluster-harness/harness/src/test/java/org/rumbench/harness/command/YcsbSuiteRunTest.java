@@ -44,7 +44,7 @@ class YcsbSuiteRunTest {
         .containsPattern("p99.9, ms\n  YCSB A at [\\d,]+ op/s ");
     assertThat(text.replace('\n', ' ')).doesNotContain("from a fresh load");
     assertThat(text.replace('\n', ' '))
-        .contains("Simulated on cloud disks", "R=2, W=2", "under 10 % writes include few compactions")
+        .contains("Simulated on cloud disks", "R=2, W=2", "which compactions they happen to meet")
         .doesNotContain("5 repeats");
     assertThat(RunStore.load(run).record().cells()).filteredOn(cell -> cell.sweep().containsValue("load"))
         .hasSize(2).allMatch(cell -> cell.marks().isEmpty());
@@ -59,7 +59,7 @@ class YcsbSuiteRunTest {
 
     StoredRun stored = Studies.complete(RunStore.load(run));
     RunAnswer answer = WhatIf.answer(stored.record(), Studies.views(stored));
-    assertThat(answer.sentences()).allMatch(sentence -> sentence.startsWith("Best or tied in "));
+    assertThat(answer.sentences()).allMatch(sentence -> sentence.startsWith("Best value in "));
     assertThat(RunText.firstScreen(stored)).containsPattern("Write amplification\n  YCSB A .*\n  YCSB D ")
         .doesNotContain("Throughput, op/s");
     assertThat(answer.warnings()).isNotEmpty()

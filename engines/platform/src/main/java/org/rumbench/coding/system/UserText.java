@@ -72,7 +72,7 @@ public final class UserText {
         : marked;
   }
 
-  /// Despite its name, this class reads any text.
+  /// Despite its name, this class reads any text. Only one that begins as an XML declaration must complete it.
   private static Reader reader(InputStream source) throws IOException {
     return XmlStreamReader.builder().setInputStream(source).get();
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.rumbench.runtime.Seeds;
 
 class UserTextTest {
-  private static final int[] CHARACTERS = "a=#<?x \r\né語😀".codePoints().toArray();
+  private static final int[] CHARACTERS = "a=#x \r\né語😀".codePoints().toArray();
 
   private static String text(Random random) {
     int[] drawn = random.ints(random.nextInt(40), 0, CHARACTERS.length).map(index -> CHARACTERS[index]).toArray();
@@ -52,6 +52,11 @@ class UserTextTest {
             .isEqualTo(text.getBytes(UTF_8));
       }
     }
+  }
+
+  @Test
+  void aBrokenXmlDeclarationIsRefused() {
+    assertThatIOException().isThrownBy(() -> UserText.of("<?xml".getBytes(UTF_8))).withMessageContaining("XML");
   }
 
   @Test

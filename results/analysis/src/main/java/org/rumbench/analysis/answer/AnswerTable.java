@@ -83,6 +83,10 @@ public record AnswerTable(
       return new Entry(new Estimate(value, null, null, 1), Placing.NONE, hasWarning, List.of());
     }
 
+    Entry placed(Placing.Kind kind) {
+      return new Entry(estimate, Placing.of(kind), hasWarning, verdicts);
+    }
+
     Entry withoutVerdicts() {
       return new Entry(estimate, Placing.NONE, hasWarning, List.of());
     }

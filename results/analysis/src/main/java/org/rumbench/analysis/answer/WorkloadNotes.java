@@ -25,7 +25,11 @@ final class WorkloadNotes {
           + "stores: one engine per design, without the cluster. It does not hold for inserts into an aged store.");
     }
     if (metrics.stream().anyMatch(Metric::isLatency) && cells.stream().anyMatch(AgedStore::hardlyWritesInRun)) {
-      notes.add("The tails of a workload with under 10 % writes include few compactions.");
+      notes.add("With under 10 % writes, the tails of gets depend on which compactions they happen to meet, and peak "
+          + "space omits the timed phases.");
+    }
+    if (metrics.stream().anyMatch(Metric::isTimed) && cells.stream().anyMatch(WorkloadTable::isLoadAlone)) {
+      notes.add("The load's throughput omits the compactions that it leaves pending.");
     }
     general.stream().filter(note -> !List.of(AnswerTable.MODELLED, AnswerTable.NEEDS_REPEATS).contains(note))
         .forEach(notes::add);
@@ -56,7 +60,7 @@ final class WorkloadNotes {
       clauses.add("an update writes the whole record without reading it");
     }
     if (cells.stream().anyMatch(AgedStore::isAged)) {
-      clauses.add("overwrites age each store first");
+      clauses.add("each store is first aged by overwrites");
     }
     return clauses.isEmpty() ? "" : "Unlike in YCSB, " + String.join(", and ", clauses) + ".";
   }

@@ -9,6 +9,7 @@ import org.rumbench.analysis.answer.ValueTable.Group;
 import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.answer.ValueTable.Value;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.CompactionCycles;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
@@ -133,7 +134,9 @@ final class WorkloadTable {
             .map(own -> field(name, own, shown, shown.size() > 1 ? form : "%s"))
             .orElse(new Field(List.of(), "", "")))
         .toList();
-    return new Row(name + shown.stream().findFirst().map(metric -> qualifier(point, metric)).orElse(""), fields);
+    String qualifier = shown.stream().findFirst().map(metric -> qualifier(point, metric)).orElse("");
+    boolean lacksP999 = metrics.contains(Metric.READ_P999) && !shown.contains(Metric.READ_P999);
+    return new Row(name + qualifier + (lacksP999 ? ", p99" : ""), fields);
   }
 
   /// Says that the reads are scans, and at which rate a latency was measured.
@@ -158,7 +161,17 @@ final class WorkloadTable {
   /// The workloads of a single design are no rivals.
   private AnswerTable.Entry entry(CellSummary own, Metric metric) {
     AnswerTable.Entry entry = AnswerTable.entry(rivals, own, metric);
-    return rivals.isOfOneDesign() ? entry.withoutVerdicts() : undecidedAsTie(entry);
+    if (rivals.isOfOneDesign()) {
+      return entry.withoutVerdicts();
+    }
+    boolean isByChance = metric.isLatency() && entry.placing().kind() == Placing.Kind.WORSE && meetsFewCompactions(own);
+    return isByChance ? entry.placed(Placing.Kind.NO_DIFFERENCE) : undecidedAsTie(entry);
+  }
+
+  /// Then the tail of its gets depends on whether a large compaction happened to fall into the phase.
+  private static boolean meetsFewCompactions(CellSummary own) {
+    return AgedStore.hardlyWritesInRun(own.shown()) && !onlyScans(own)
+        && own.median(Metric.COMPACTION_CYCLES) < CompactionCycles.ENOUGH;
   }
 
   /// A pair that only more data could decide shows no significant difference.
@@ -168,7 +181,6 @@ final class WorkloadTable {
       return entry;
     }
     boolean isWorse = entry.verdicts().stream().anyMatch(PairVerdict::isWorse);
-    Placing placing = Placing.of(isWorse ? Placing.Kind.WORSE : Placing.Kind.NO_DIFFERENCE);
-    return new AnswerTable.Entry(entry.estimate(), placing, entry.hasWarning(), entry.verdicts());
+    return entry.placed(isWorse ? Placing.Kind.WORSE : Placing.Kind.NO_DIFFERENCE);
   }
 }

@@ -28,8 +28,8 @@ final class WorkloadText {
     String timing = run.cells().stream().anyMatch(Cell::isSimulated) ? "modelled " : "";
     Metric throughput = Headlines.shown(run, Metric.MAX_THROUGHPUT);
     List<String> sentences = Stream.of(
-            sentence(table, new Subject("writes", Metric.ENGINE_WRITE, Metric.ENGINE_WRITE_LOAD),
-                new Subject("mean disk use", Metric.ENGINE_SPACE_MEAN)),
+            sentence(table, new Subject("write amplification", Metric.ENGINE_WRITE, Metric.ENGINE_WRITE_LOAD),
+                new Subject("mean space amplification", Metric.ENGINE_SPACE_MEAN)),
             sentence(table, new Subject("file reads", Metric.REQUEST_FILE_READS),
                 new Subject(timing + "throughput", throughput, Metric.LOAD_THROUGHPUT)),
             sentence(table, new Subject(timing + "read p99", Metric.READ_P99), new Subject("p99.9", Metric.READ_P999)))
@@ -40,7 +40,7 @@ final class WorkloadText {
   private static String sentence(ValueTable table, Subject first, Subject second) {
     String clauses = Stream.of(first, second).flatMap(subject -> clause(table, subject).stream())
         .collect(Collectors.joining("; "));
-    return clauses.isEmpty() ? "" : "Best or tied " + clauses + ".";
+    return clauses.isEmpty() ? "" : "Best value " + clauses + ".";
   }
 
   private static Optional<String> clause(ValueTable table, Subject subject) {
@@ -54,7 +54,7 @@ final class WorkloadText {
         .collect(Collectors.joining(", "));
     if (leads.isEmpty()) {
       boolean isCompared = values.stream().anyMatch(Value::isLeading);
-      String tie = areAllCompared ? "all designs" : "all designs that are compared";
+      String tie = Placing.Kind.NO_DIFFERENCE.words() + (areAllCompared ? "" : " where compared");
       return Optional.of("in " + subject.noun + ": " + (isCompared ? tie : Placing.Kind.NOT_COMPARED.words()));
     }
     String remark = areAllCompared ? "" : ", among those compared";
