@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.testkit.Design;
@@ -28,11 +29,16 @@ class ParallelCompactionsTest {
     assertThat(mostAtOnce(new SizeTieredFactory(), tiered, 1)).isGreaterThan(1);
   }
 
+  /// About one script in six never has two compactions due at once.
   private static int mostAtOnce(EngineFactory factory, Map<String, String> options, long budgetBytes) {
-    SimRuntime runtime = new SimRuntime(1, SimOptions.DEFAULT.withWorkers(4).withFixedBudgetBytes(budgetBytes));
+    return Seeds.pinned(3).mapToInt(seed -> mostAtOnce(factory, options, budgetBytes, seed)).max().orElseThrow();
+  }
+
+  private static int mostAtOnce(EngineFactory factory, Map<String, String> options, long budgetBytes, long seed) {
+    SimRuntime runtime = new SimRuntime(seed, SimOptions.DEFAULT.withWorkers(4).withFixedBudgetBytes(budgetBytes));
     TestStore store = new TestStore(Design.miniature(factory).with(options), runtime);
     ScriptRecipe recipe = ScriptRecipe.MODEL.withOperations(1_200).withoutLives();
-    new ScriptRun(recipe.script(1, factory.capabilities()), store).run();
+    new ScriptRun(recipe.script(seed, factory.capabilities()), store).run();
     return mostAtOnce(store.events());
   }
 
