@@ -95,13 +95,23 @@ final class ParityProbe implements Probe {
 
   @Override
   public void beforePhase(String name) {
+    endTableSampling();
+    phase = name;
+    startNanos = context.time().loop().nanos();
+    startJitMillis = jitMillis();
+  }
+
+  /// A cell may have no measured phase.
+  @Override
+  public void afterSettle(List<NodeSample> nodes) {
+    endTableSampling();
+  }
+
+  private void endTableSampling() {
     if (tableSampling != null) {
       tableSampling.close();
       tableSampling = null;
     }
-    phase = name;
-    startNanos = context.time().loop().nanos();
-    startJitMillis = jitMillis();
   }
 
   @Override

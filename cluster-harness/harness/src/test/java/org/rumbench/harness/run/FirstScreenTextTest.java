@@ -26,7 +26,7 @@ class FirstScreenTextTest {
         .hasSizeLessThanOrEqualTo(30 - CLOSING_LINES).allMatch(line -> line.length() <= 100));
     assertThat(screen).containsSubsequence("file reads", "throughput", "update p99", "read p99")
         .containsPattern("\nleveled .*\nsize-tiered .*\nbitcask .*\nwisckey .*\nno-op engine ")
-        .containsIgnoringWhitespaces("those of 10 kB records; at 1 kB most are smaller")
+        .containsIgnoringWhitespaces("Compaction has no rate limit here")
         .contains("20 MB").doesNotContain(" / ", "MiB", "cell", "point")
         .doesNotContain("harness", "memory per", "x to ", "add --", "Not comparable");
     assertThat(RunText.render(run)).contains("+/-", "bitcask / leveled", "Data: 20 MB", "The harness takes");

@@ -116,7 +116,7 @@ public final class Conditions {
     }
     WorkloadSpec spec = WorkloadSettings.workload(alone.current());
     Map<Aspect, String> remedies = new EnumMap<>(Aspect.class);
-    if (!ReferenceBatch.SETTING.isOn(point.configuration())) {
+    if (!ReferenceBatch.SETTING.isOn(alone.current())) {
       remedies.put(Aspect.MIX, "");
     }
     remedies.put(Aspect.KEYS, WorkloadSettings.DISTRIBUTION + "=file");
