@@ -41,7 +41,7 @@ class YcsbSuiteRunTest {
     assertThat(text)
         .containsPattern("Write amplification\n  Load .*\n  YCSB A .*\nSpace amplification, mean \\(peak\\)\n  YCSB A ")
         .containsPattern("Throughput, op/s.*\n  Load .*\n  YCSB A .*\n  YCSB C ")
-        .containsPattern("p99.9, ms\n  YCSB A at [\\d,]+ op/s ");
+        .containsPattern("p99.9, ms\n  YCSB A at [\\d,]+ op/s, p99 ");
     assertThat(text.replace('\n', ' ')).doesNotContain("from a fresh load");
     assertThat(text.replace('\n', ' '))
         .contains("Simulated on cloud disks", "R=2, W=2", "which compactions they happen to meet")

@@ -26,9 +26,9 @@ abstract class ExampleFactory implements EngineFactory {
 
   private final NativeFactory design = new NativeFactory();
 
-  /// Builds `ENGINE_engine.c` of `folder` with `text` replaced, once for each `name`.
+  /// Builds `ENGINE_engine.c` of `folder` with `text` replaced, once for each engine and `name`.
   static Path compile(Path folder, String engine, String name, String text, String replacement) {
-    return BUILT.computeIfAbsent(name, _ -> {
+    return BUILT.computeIfAbsent(engine + "-" + name, _ -> {
       try {
         Path directory = Files.createTempDirectory(Path.of("target"), "native").toAbsolutePath();
         String source = Files.readString(folder.resolve(engine + "_engine.c"));
