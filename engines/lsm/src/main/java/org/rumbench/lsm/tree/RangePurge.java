@@ -65,7 +65,7 @@ final class RangePurge {
     return Math.clamp(excessBytes * TABLE_BYTES_PER_MEMORY_BYTE, 0, tables.fileBytes());
   }
 
-  /// The next rewrite. They run one at a time, and none starts without room, since it would block the policy for good.
+  /// The next rewrite. They run one at a time, and none starts without room, since it would block the policy forever.
   Optional<CompactionDecision> pick() {
     if (shape.running().stream().anyMatch(running -> running.reason().equals(REASON))
         || debtBytes(tree, tables, shape.purgeableVersion()) == 0) {

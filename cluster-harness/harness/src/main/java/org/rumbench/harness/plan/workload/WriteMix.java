@@ -24,7 +24,7 @@ public final class WriteMix {
         && spec.requests().distribution() != RequestDistribution.SEQUENTIAL;
   }
 
-  /// Whether it hardly writes, and each write adds a record for good, as in YCSB D and E.
+  /// Whether it hardly writes, and each write adds a permanent record, as in YCSB D and E.
   public static boolean growsSlowly(WorkloadSpec spec) {
     OperationMix mix = spec.mix();
     boolean onlyInserts = mix.insert() > 0 && mix.update() + mix.readModifyWrite() + mix.delete() == 0;
