@@ -32,6 +32,7 @@
         <include>*.csv</include>
         <include>*.yaml</include>
         <include>claims.txt</include>
+        <include>interfaces.txt</include>
         <include>runs.tsv</include>
         <include>**/*.zip</include>
       </includes>
