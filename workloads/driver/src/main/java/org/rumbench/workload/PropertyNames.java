@@ -94,6 +94,10 @@ final class PropertyNames {
         instead.add(option + " for " + name);
       }
     }
+    List<String> levels = names.stream().filter(KnownProperties::isConsistencyLevel).toList();
+    if (!levels.isEmpty()) {
+      instead.add("cluster.level for " + String.join(" and ", levels));
+    }
     return String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect here"
         + (instead.isEmpty() ? "" : "; use " + String.join(", ", instead))
         + (names.contains(WHOLE_READS) ? "; records are always read whole" : "");

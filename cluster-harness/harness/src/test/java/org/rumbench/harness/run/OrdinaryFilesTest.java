@@ -179,6 +179,19 @@ class OrdinaryFilesTest {
   }
 
   @Test
+  void theLevelOfAnotherBindingPointsToOurs() throws IOException {
+    assertThat(planOf(WORKLOAD + "cassandra.readconsistencylevel=ONE\nmongodb.writeConcern=majority\n"))
+        .endsWith("notice: cassandra.readconsistencylevel, mongodb.writeconcern have no effect here; use cluster.level "
+            + "for cassandra.readconsistencylevel and mongodb.writeconcern");
+  }
+
+  @Test
+  void theThreadCountMayBeInQuotes() throws IOException {
+    assertThat(planOf(WORKLOAD + "threadcount=\"16\"\n"))
+        .anyMatch(line -> line.startsWith("concurrency: 16 requests at once"));
+  }
+
+  @Test
   void theRecordsThatAFileLoadsAreLoaded() throws IOException {
     String part = "recordcount=100\ninsertcount=10\n";
     assertThat(planOf(part)).anyMatch(line -> line.startsWith("records: 10 loaded of 100, "));

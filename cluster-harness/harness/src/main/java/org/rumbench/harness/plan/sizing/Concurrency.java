@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Assignment;
 import org.rumbench.harness.plan.Assignment.Layer;
+import org.rumbench.harness.plan.Assignment;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.KeyNames;
@@ -28,6 +28,7 @@ import org.rumbench.harness.plan.store.PlannedFaults;
 import org.rumbench.harness.plan.store.StoreKeys;
 import org.rumbench.harness.plan.workload.TraceSettings;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
+import org.rumbench.workload.KnownProperties;
 
 /// Turns one number of concurrent requests into the client threads, operations in flight and storage threads that it
 /// takes on each target.
@@ -181,7 +182,7 @@ public final class Concurrency {
     if (text == null || TraceSettings.isOn(settings)) {
       return 0;
     }
-    String count = text.strip();
+    String count = KnownProperties.unquoted(text);
     UserException.require(count.matches("[0-9]{1,9}") && Long.parseLong(count) <= MAX_THREADS,
         "workload " + settings.text(WorkloadSettings.SPEC) + ": " + THREAD_COUNT + " is '" + count
             + "', but must be a whole number up to " + MAX_THREADS + "; change it, or give --threads");
