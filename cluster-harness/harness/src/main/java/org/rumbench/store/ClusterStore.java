@@ -37,6 +37,7 @@ import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.storage.LedgerSnapshot;
 
 /// A cluster, in this process or elsewhere, with one client that all threads share. Its writes replace what is older,
 /// as those of `./rumbench run` do.
@@ -232,10 +233,14 @@ public final class ClusterStore implements Store {
   public ByteCounts bytes() {
     Lock lock = lockOpen(use.readLock());
     try {
-      return ByteCounts.of(clientBytes.sum(), ownNodes().metrics().stream().map(NodeMetrics::ledger).toList());
+      return ByteCounts.of(clientBytes.sum(), ledgers());
     } finally {
       lock.unlock();
     }
+  }
+
+  List<LedgerSnapshot> ledgers() {
+    return ownNodes().metrics().stream().map(NodeMetrics::ledger).toList();
   }
 
   private EmbeddedCluster ownNodes() {

@@ -36,6 +36,7 @@ import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.system.SystemRuntime;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.LedgerSnapshot;
 import org.rumbench.storage.Storage;
 
 /// One bare engine, called on the threads of its users.
@@ -276,9 +277,13 @@ public final class EngineStore implements Store {
       if (isClosed) {
         throw new IllegalStateException("the store is closed");
       }
-      OwnAccount account = engine.account();
-      return ByteCounts.of(clientBytes, List.of(account == null ? storage.ledger().snapshot() : account.ledger()));
+      return ByteCounts.of(clientBytes, ledgers());
     }
+  }
+
+  List<LedgerSnapshot> ledgers() {
+    OwnAccount account = engine.account();
+    return List.of(account == null ? storage.ledger().snapshot() : account.ledger());
   }
 
   @Override

@@ -12,12 +12,12 @@ import org.rumbench.cluster.client.system.RemoteCluster;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.system.MutualTls;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.catalogue.NodeSettings;
 import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.store.ClusterStore;
-import org.rumbench.store.Store;
 
 /// The store of a client whose properties name running nodes. Every mistake is a [UserException].
 final class ContactPoints {
@@ -33,7 +33,7 @@ final class ContactPoints {
     return properties.getProperty(PREFIX + KEY) != null;
   }
 
-  static Store connect(Properties properties) {
+  static OpenStore connect(Properties properties, Demands demands) {
     Map<String, String> given = StoreProperties.given(properties, Settings.of(Engines.all(), List.of()));
     List<NodeAddress> addresses = NodeAddress.parseAll(Objects.requireNonNull(given.remove(KEY)));
     String tls = given.remove(TLS);
@@ -51,7 +51,14 @@ final class ContactPoints {
     }
     try {
       NodeSettings merged = new NodeSettings(cluster.contact().settings()).with(given);
-      return ClusterStore.of(cluster, Levels.effective(merged.effective(), given.keySet()));
+      Configuration settings = Levels.effective(merged.effective(), given.keySet());
+      // The design may be a plugin that only the nodes have.
+      Engines.all().stream().filter(design -> design.name().equals(merged.engine())).forEach(demands::checkDesign);
+      demands.checkRecords(cluster.contact().config().limits().maxRecordBytes(),
+          "the nodes accept; raise their " + StoreProperties.RECORD_LIMIT);
+      String target = "running cluster of " + OpenStore.nodes(cluster.contact().layout().activeIds().size());
+      String conditions = OpenStore.conditions(merged.engine(), target, settings);
+      return new OpenStore(ClusterStore.of(cluster, settings), conditions, null);
     } catch (RuntimeException e) {
       cluster.close();
       throw e;

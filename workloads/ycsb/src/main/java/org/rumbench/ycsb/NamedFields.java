@@ -56,6 +56,11 @@ final class NamedFields {
     return record.putInt(0, checksum(record.array())).array();
   }
 
+  /// The length of a record of so many fields, whose names and values have these lengths.
+  static long length(int fieldCount, int nameBytes, int valueBytes) {
+    return HEADER_BYTES + fieldCount * ((long) FIELD_HEADER_BYTES + nameBytes + valueBytes);
+  }
+
   private static void check(int count, String what) {
     if (count > MOST) {
       throw new IllegalArgumentException(count + " " + what + ", above " + MOST);

@@ -53,7 +53,7 @@ public final class RumbenchClient extends DB {
     isWritingAllFields = Boolean.parseBoolean(getProperties().getProperty("writeallfields", "false"));
     try {
       JvmFlags.check();
-      store = SharedStore.join(getProperties());
+      store = SharedStore.join(getProperties(), Demands.UNKNOWN).store();
     } catch (UserException | IllegalArgumentException | IllegalStateException | StorageException e) {
       throw refusal(e);
     }
@@ -157,6 +157,7 @@ public final class RumbenchClient extends DB {
     try {
       return request.apply(open);
     } catch (RuntimeException e) {
+      SharedStore.blockIfExiting();
       return explained(Failure.of(e));
     }
   }

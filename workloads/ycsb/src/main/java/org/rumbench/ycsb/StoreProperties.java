@@ -26,14 +26,21 @@ final class StoreProperties {
   static final String ENGINE = "engine";
   static final String TARGET = "target";
   static final String DIRECTORY = "data.dir";
+  static final String RECORD_LIMIT = "cluster.maxRecordBytes";
 
   private static final String USUAL_DESIGN = "leveled";
   private static final String CLUSTER = "embedded";
+  private static final int MAX_RECORD_BYTES = 1 << 20;
 
   private StoreProperties() {}
 
   /// The store that the properties describe.
   static StoreSetup setup(Properties properties) {
+    return setup(properties, Demands.UNKNOWN);
+  }
+
+  /// The same, fitted to a workload.
+  static StoreSetup setup(Properties properties, Demands demands) {
     // Also for a stock client that was started without the launcher.
     Plugins.addFolder(Home.present().plugins());
     Settings catalogue = Settings.of(Engines.all(ours(properties)), List.of());
@@ -46,6 +53,15 @@ final class StoreProperties {
     // So many operations the client has in flight.
     given.put("load.inFlight", properties.getProperty("threadcount", "1"));
     StoreSetup setup = Stores.setup(design, catalogue, given, PREFIX);
+    demands.checkDesign(setup.factory());
+    if (!setup.settings().target().isBare() && demands.recordBytes() > setup.settings().longOf(RECORD_LIMIT)) {
+      demands.checkRecords(MAX_RECORD_BYTES, "a cluster accepts; add -p " + PREFIX + TARGET + "=engine");
+      if (given.containsKey(RECORD_LIMIT)) {
+        demands.checkRecords(setup.settings().longOf(RECORD_LIMIT), PREFIX + RECORD_LIMIT + " allows; leave that out");
+      }
+      given.put(RECORD_LIMIT, Long.toString(demands.recordBytes()));
+      setup = Stores.setup(design, catalogue, given, PREFIX);
+    }
     Stores.unused(catalogue, given, setup).forEach(
         (key, reason) -> System.err.println("rumbench: notice: " + PREFIX + key + " has no effect: " + reason));
     return setup;

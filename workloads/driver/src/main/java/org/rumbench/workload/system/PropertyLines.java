@@ -25,30 +25,27 @@ public final class PropertyLines {
   /// The properties by name; `source` is for the message of an [IllegalArgumentException].
   static Map<String, String> parse(String source, String text) {
     Map<String, String> result = new TreeMap<>();
+    asWritten(source, text).forEach((name, value) -> result.put(name.toLowerCase(Locale.ROOT), value));
+    return result;
+  }
+
+  /// The same with the names as written, which matters to the properties of a binding.
+  public static Map<String, String> asWritten(String source, String text) {
+    Map<String, String> result = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     Properties collecting = new Properties() {
       private static final long serialVersionUID = 1L;
 
       @Override
       public synchronized Object put(Object key, Object value) {
-        String name = key.toString().toLowerCase(Locale.ROOT);
-        String earlier = result.putIfAbsent(name, value.toString());
+        String earlier = result.putIfAbsent(key.toString(), value.toString());
         if (earlier != null && !earlier.strip().equals(value.toString().strip())) {
           throw new IllegalArgumentException(
-              "workload " + source + ": " + name + " is set twice, as " + earlier + " and as " + value + "; keep one");
+              "workload " + source + ": " + key + " is set twice, as " + earlier + " and as " + value + "; keep one");
         }
         return value;
       }
     };
     load(text, collecting);
-    return result;
-  }
-
-  /// The properties with their names as written; of two values the last wins.
-  public static Map<String, String> asWritten(String text) {
-    Properties properties = new Properties();
-    load(text, properties);
-    Map<String, String> result = new TreeMap<>();
-    properties.forEach((name, value) -> result.put(name.toString(), value.toString()));
     return result;
   }
 
