@@ -21,6 +21,17 @@
         <artifactId>jackson-annotations</artifactId>
         <version>2.23</version>
       </dependency>
+      <!-- The driver asks for a version with known vulnerabilities. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>2.23.1</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
+        <version>2.23.1</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>
