@@ -27,7 +27,7 @@ final class NodeFilesTest {
         "      - seeds: '127.0.0.1:7001'", "data_file_directories: ['" + quoted + "/data']",
         "commitlog_directory: '" + quoted + "/commitlog'", "hints_directory: '" + quoted + "/hints'",
         "commitlog_sync: periodic", "write_request_timeout: 1500ms", "hinted_handoff_enabled: false",
-        "dynamic_snitch: false");
+        "endpoint_snitch: RackInferringSnitch", "dynamic_snitch: false");
     assertThat(Files.readString(files.logbackFile())).contains("it's &amp; mine/node.log</file>").contains("%msg%n");
   }
 

@@ -69,7 +69,7 @@ final class RunningNodeTest {
     assertThat(Metric.ENGINE_WRITE.of(cell)).as("never beside ours").isEmpty();
 
     try (CqlSession session = CqlSession.builder().addContactPoint(node().contactPoints().getFirst())
-        .withLocalDatacenter("datacenter1").build()) {
+        .withLocalDatacenter("0").build()) {
       assertThat(session.getMetadata().getKeyspace("rumbench")).as("dropped").isEmpty();
     }
   }

@@ -72,7 +72,7 @@ final class SeveralDriversTest {
           directory.resolve("first").toString(), "--out", directory.resolve("merged").toString())));
 
       try (CqlSession session = CqlSession.builder().addContactPoint(nodes.contactPoints().getFirst())
-          .withLocalDatacenter("datacenter1").build()) {
+          .withLocalDatacenter("0").build()) {
         assertThat(session.getMetadata().getKeyspace("rumbench")).as("dropped").isEmpty();
       }
     }
