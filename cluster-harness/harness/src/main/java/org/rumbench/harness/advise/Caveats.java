@@ -25,7 +25,8 @@ final class Caveats {
   }
 
   List<String> sentences() {
-    Optional<String> provisioning = question.device().flatMap(volume -> Provisioning.sentence(sizing, volume));
+    Optional<String> provisioning =
+        question.device().flatMap(volume -> Provisioning.sentence(sizing, volume, question.diskBytes()));
     return Stream.of(cpu(), provisioning, uniformKeys(), refill(), quorums()).flatMap(Optional::stream).toList();
   }
 

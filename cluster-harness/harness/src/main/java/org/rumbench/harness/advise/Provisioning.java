@@ -17,12 +17,16 @@ final class Provisioning {
   /// The most that one gp3 volume can have.
   private static final long MAX_IOPS = 80_000;
   private static final long MAX_BYTES_PER_SECOND = 2_000L << 20;
+  /// Above its baseline, gp3 allows IOPS by the size of the volume, and bandwidth by the IOPS.
+  private static final long IOPS_PER_GIB = 500;
+  private static final long BYTES_PER_REQUEST = 256 << 10;
   private static final MathContext ROUNDED_UP = new MathContext(2, RoundingMode.CEILING);
 
   private Provisioning() {}
 
-  /// Empty unless the volume sets the advised count, and a faster one would lower it.
-  static Optional<String> sentence(ClusterSizing sizing, DeviceModel volume) {
+  /// Empty unless the volume sets the advised count, and a faster one would lower it. `diskBytes` is the size of
+  /// the volume; infinite if the user gave none.
+  static Optional<String> sentence(ClusterSizing sizing, DeviceModel volume, double diskBytes) {
     Cluster advised = sizing.advised();
     Optional<Limit> limit = sizing.limit(advised).filter(each -> each == Limit.REQUESTS || each == Limit.BYTES);
     if (limit.isEmpty() || advised.isLowerBound()) {
@@ -45,6 +49,7 @@ final class Provisioning {
       rates.add(Units.number((double) needed.readBytesPerSecond() / 1e6) + " MB/s");
       options.add(options("BytesPerSecond=" + needed.readBytesPerSecond()));
     }
+    size(needed.readIops(), Double.isFinite(diskBytes) ? diskBytes : smaller.needs().diskBytes()).ifPresent(rates::add);
     String cpu = smaller.isLowerBound()
         ? " and their CPU serves " + Units.number(smaller.requestsPerSecond()) + " op/s"
         : "";
@@ -52,6 +57,13 @@ final class Provisioning {
         .formatted(limit.get() == Limit.REQUESTS ? "IOPS set" : "bandwidth sets", AdviceText.list(rates),
             smaller.design(), smaller.size())
         + "that" + cpu + ": add " + String.join(" ", options));
+  }
+
+  /// The size that the IOPS need, unless a volume of `bytes` allows them.
+  private static Optional<String> size(long iops, double bytes) {
+    long gibibytes = Math.ceilDiv(iops, IOPS_PER_GIB);
+    boolean isTooSmall = iops > DeviceModel.GP3.readIops() && bytes < (gibibytes << 30);
+    return Optional.of("a size of at least " + gibibytes + " GiB").filter(_ -> isTooSmall);
   }
 
   /// The advised design stays if it is among the smallest.
@@ -72,8 +84,9 @@ final class Provisioning {
     List<Cluster> smallest = sizing.on(fastest).smallest();
     Utilisation used = ofDesign(smallest, sizing.advised())
         .orElse(Collections.min(smallest, Comparator.comparingDouble(each -> each.perOperation().highest()))).used();
-    return withRates(volume, rate(used, Limit.REQUESTS, iops, fastest.readIops()),
-        rate(used, Limit.BYTES, bytesPerSecond, fastest.readBytesPerSecond()));
+    long bandwidth = rate(used, Limit.BYTES, bytesPerSecond, fastest.readBytesPerSecond());
+    long leastIops = bandwidth > bytesPerSecond ? Math.ceilDiv(bandwidth, BYTES_PER_REQUEST) : 0;
+    return withRates(volume, Math.max(leastIops, rate(used, Limit.REQUESTS, iops, fastest.readIops())), bandwidth);
   }
 
   private static long rate(Utilisation used, Limit limit, long present, long most) {

@@ -69,7 +69,19 @@ class NodeCountTest {
     assertThat(provisioned(question, answer)).isLessThanOrEqualTo(6);
     assertThat(answer).contains("and their CPU serves 50,000 op/s");
     assertThat(ofBytes).contains("The volume's bandwidth sets this count", "--set device.writeBytesPerSecond=");
+    assertThat(Long.parseLong(find("readIops=([0-9]+)", ofBytes)) << 18).as("gp3 allows 256 KiB/s for each IOPS")
+        .isGreaterThanOrEqualTo(Long.parseLong(find("readBytesPerSecond=([0-9]+)", ofBytes)));
     assertThat(provisioned(large, ofBytes)).isLessThan(nodes(ofBytes, "leveled"));
+  }
+
+  @Test
+  @Tag("deep")
+  void aVolumeThatIsTooSmallForItsIopsGetsItsSize() {
+    String question = "advise --value-bytes 1000 --total-data 20GB --total-rate 60000 --memory 1GiB --device gp3";
+
+    assertThat(output(0, question + " --disk 40GB"))
+        .containsPattern("With 32,000 IOPS, [0-9]+ MB/s and a size of at least 64 GiB per volume");
+    assertThat(output(0, question + " --disk 200GB" + LEVELED)).contains("per volume").doesNotContain("a size of");
   }
 
   @Test
