@@ -5,9 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.rumbench.engine.EngineMetrics;
+import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.store.MemoryBudget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
@@ -18,6 +20,7 @@ import org.rumbench.result.Phase;
 import org.rumbench.result.Timeline;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.LedgerSnapshot;
 import org.rumbench.study.Probe;
 import org.rumbench.study.StudyContext;
 import org.rumbench.workload.PhaseResult;
@@ -33,12 +36,16 @@ final class MemoryProbe implements Probe {
   static final String CACHE = "cacheBytes";
   static final String GETS = "engineGets";
   static final String FILE_READS = "fileReads";
+  /// File bytes read while the store settled after the last phase, if that phase ends so.
+  static final String SETTLE_READS = "settleReadBytes";
 
   private final StudyContext context;
   private final long budgetBytes;
   private final int nodes;
   private final Map<String, Double> observations = new TreeMap<>();
   private List<NodeSample> beforeReads = List.of();
+  /// The counters at the end of the latest phase, if the store then settles.
+  private Optional<List<NodeSample>> beforeSettle = Optional.empty();
   private long peakBytes;
   /// Of the fullest node when the first measured phase begins; negative until then.
   private long startBytes = -1;
@@ -70,6 +77,8 @@ final class MemoryProbe implements Probe {
   @Override
   public void afterPhase(PhaseResult result) {
     List<NodeSample> now = context.target().sample();
+    boolean settles = context.settings().booleanOf(result.phase().name() + PhasePlan.SETTLE);
+    beforeSettle = settles ? Optional.of(now) : Optional.empty();
     if (isReadOnly(result.phase().name())) {
       context.driver().setReadOnly(false);
       observeGrowth(GETS, now, node -> node.metrics().reads().pointReads());
@@ -85,6 +94,18 @@ final class MemoryProbe implements Probe {
             observe(CACHE, memory.cacheBytes());
           }
         });
+  }
+
+  @Override
+  public void afterSettle(List<NodeSample> settled) {
+    // A simulation has no count of the kernel to compare with.
+    beforeSettle.filter(_ -> !context.settings().target().hasVirtualTime())
+        .ifPresent(before -> observe(SETTLE_READS, readBytes(context.target().sample()) - readBytes(before)));
+  }
+
+  private static long readBytes(List<NodeSample> samples) {
+    return samples.stream().flatMap(node -> node.ledger().rows().stream())
+        .mapToLong(LedgerSnapshot.Row::transferredBytes).sum();
   }
 
   private void observeGrowth(String key, List<NodeSample> now, ToLongFunction<NodeSample> counter) {

@@ -129,17 +129,23 @@ public final class MemoryStudy implements Study {
         new MetricValue(FILE_READS, fileReads / gets),
         new MetricValue(DEVICE_BYTES, deviceBytes / gets),
         new MetricValue(DEVICE_RECORDS, deviceBytes / gets / recordBytes),
-        new MetricValue(DEVICE_SHARE, observations.isEmpty() ? Double.NaN : deviceShare(cell)));
+        new MetricValue(DEVICE_SHARE, observations.isEmpty() ? Double.NaN : deviceShare(cell, observations)));
   }
 
-  /// 1 if the device served every read that the ledger counted, 0 if the page cache did.
-  private static double deviceShare(Cell cell) {
+  /// 1 if the device served every read that the ledger counted, 0 if the page cache did. The ledger's window includes
+  /// the settling after the phase, but the kernel's does not.
+  private static double deviceShare(Cell cell, Map<String, Double> observations) {
+    double settleBytes = observations.getOrDefault(MemoryProbe.SETTLE_READS, 0.0);
     return cell.phases().reversed().stream().filter(Phase::isMeasured).findFirst()
         .flatMap(phase -> Optional.ofNullable(phase.process()).map(ProcessUse::deviceReadBytes)
-            .map(bytes -> (double) bytes / cell.ledger().stream()
-                .filter(section -> section.layer() == cell.topLayer() && section.window().equals(phase.name()))
-                .mapToLong(section -> section.total().readTransferredBytes()).sum()))
+            .map(bytes -> bytes / (fileBytes(cell, phase) - settleBytes)))
         .orElse(Double.NaN);
+  }
+
+  private static long fileBytes(Cell cell, Phase phase) {
+    return cell.ledger().stream()
+        .filter(section -> section.layer() == cell.topLayer() && section.window().equals(phase.name()))
+        .mapToLong(section -> section.total().readTransferredBytes()).sum();
   }
 
   @Override

@@ -112,6 +112,19 @@ class MemoryStudyTest {
     }
   }
 
+  /// Method: a short burst of updates, whose compactions are left to the settling.
+  @Tag("deep")
+  @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+  void theDeviceShareLeavesOutTheSettlingAfterThePhase() throws IOException, InterruptedException {
+    assumeDirectReadsAreCounted();
+    Cell cell = run("run", Map.of("engines", "leveled", "memory.readOnlyPhase", "-", "memory.dataRatio", "2",
+        "read.mix", "read=0.2,update=0.8", "read.operations", "2000", "read.seconds", "300", "read.settle", "true"))
+        .cells().getFirst();
+
+    assertThat(value(cell, MemoryStudy.DEVICE_SHARE)).isBetween(0.97, 1.5);
+  }
+
   @Tag("deep")
   @Test
   void nodesTakeTheirDirectoriesInTurnAndExplicitSettingsWin() throws IOException, InterruptedException {
