@@ -294,15 +294,15 @@ public final class Metric {
       MetricFamily.DRAINED_THROUGHPUT, DrainedThroughput::of));
   /// Reads of files by a scan, on all replicas; what memory answers costs none.
   public static final Metric SCAN_FILE_READS = core("scan-file-reads", MetricFamily.SCAN_READS,
-      "Read amplification, engine: file reads per scan", "per scan", LOWER, COUNT,
+      "Read amplification, engine: file reads per scan, on all replicas", "per scan", LOWER, COUNT,
       FileReads::perScan);
   /// File bytes read by a scan.
   public static final Metric SCAN_FILE_BYTES = core("scan-file-bytes", MetricFamily.SCAN_BYTES,
-      "Read amplification, engine: file bytes per scan", "B", LOWER, COUNT,
+      "Read amplification, engine: file bytes per scan, on all replicas", "B", LOWER, COUNT,
       FileReads::bytesPerScan);
   /// Median service time of scans in the closed loop, for scans too slow to be offered at a common rate.
   public static final Metric SCAN_P50 = core("scan-p50", MetricFamily.MEDIAN_LATENCY,
-      "Time per scan p50", "ms", LOWER, TIMED, Phase.MAX,
+      "Time per scan p50, closed loop", "ms", LOWER, TIMED, Phase.MAX,
       phase -> CellValues.millis(phase.latency("SCAN", LatencyKind.SERVICE).filter(scans -> scans.supports(0.5)),
           LatencySummary::p50Nanos));
   /// CPU time of the JIT compiler's threads.
@@ -517,8 +517,9 @@ public final class Metric {
   /// This metric in another phase, with a key such as `rush.read-p99`.
   public Metric in(String phase) {
     boolean isThroughput = equals(MAX_THROUGHPUT);
+    String subject = isThroughput ? "Throughput" : equals(SCAN_P50) ? "Time per scan p50" : title();
     return new Metric(new MetricSpec(phase + "." + (isThroughput ? "throughput" : key()),
-        (isThroughput ? "Throughput" : title()) + ", " + phase, unit(), spec.direction(), spec.aggregation(),
+        subject + ", " + phase, unit(), spec.direction(), spec.aggregation(),
         spec.kind(), phase), family, cell -> of(cell, phase), null, barePhaseValue, pairedFigure);
   }
 

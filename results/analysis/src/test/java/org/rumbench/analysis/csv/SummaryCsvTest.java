@@ -33,6 +33,14 @@ final class SummaryCsvTest {
         .isEqualTo(Metric.ENGINE_WRITE.of(first).orElseThrow());
   }
 
+  @Test
+  void theTitlesSayWhyTwoColumnsOfTheSameScansDiffer() {
+    assertThat(Metric.SCAN_P50.title()).endsWith("closed loop");
+    assertThat(Metric.SCAN_P50.in("rush").title()).isEqualTo("Time per scan p50, rush");
+    assertThat(Metric.SCAN_FILE_READS.title()).endsWith("on all replicas");
+    assertThat(Metric.REQUEST_FILE_READS.title()).endsWith("at one replica");
+  }
+
   /// Response times are not lost because a phase is not called `run`.
   @Test
   void phasesHaveColumnsOfTheirOwnName(@TempDir Path root) throws IOException {
