@@ -67,7 +67,9 @@ final class RunSchemaTest {
         .append("with one column `writtenIssuedBytes.PURPOSE` per purpose. Rows of a phase sum to its totals.\n\n")
         .append("## *.hlog\n\nHdrHistogram logs in nanoseconds, three significant digits: one per cell, phase, ")
         .append("operation ")
-        .append("type and kind of latency. Percentiles in run.json are read from the merged intervals of one file.\n")
+        .append("type and kind of latency. Percentiles in run.json are read from the merged intervals of one file. ")
+        .append("The time stamps of a cell follow its own clock, which stops between its turns. In older runs, the ")
+        .append("logs of probes have other stamps, and a tag that HistogramLogProcessor needs as `-tag`.\n")
         .toString();
   }
 

@@ -58,15 +58,16 @@ final class PhaseRecords {
     }
     addLost(counts, totals);
     long ok = counts.stream().mapToLong(OperationCount::successful).sum();
-    List<LatencySummary> latencies = latencies(result, name, beginMillis, seconds);
+    Span span = new Span(beginMillis, beginMillis + (long) (seconds * 1000));
+    List<LatencySummary> latencies = latencies(result, name, span);
     probes.histograms().getFirst().setTag(Phase.HICCUP);
     for (Histogram probe : probes.histograms()) {
       if (probe.getTotalCount() > 0 || probe.getTag().equals(Phase.HICCUP)) {
-        latencies.add(write(name, probe.getTag(), LatencyKind.PROBE, List.of(probe)));
+        latencies.add(write(name, probe.getTag(), LatencyKind.PROBE, span.asLog(probe)));
       }
     }
     if (result.failed().count() > 0) {
-      latencies.add(write(name, Phase.NOT_OK, LatencyKind.PROBE, List.of(result.failed().copy())));
+      latencies.add(write(name, Phase.NOT_OK, LatencyKind.PROBE, span.asLog(result.failed().copy())));
     }
     long updateReads = 0;
     LatencyHistogram reads = result.latency(LatencySeries.UPDATE_GET, LatencyPart.SERVICE);
@@ -114,17 +115,13 @@ final class PhaseRecords {
     }
   }
 
-  private List<LatencySummary> latencies(PhaseResult result, String phase, long beginMillis, double seconds)
-      throws IOException {
+  private List<LatencySummary> latencies(PhaseResult result, String phase, Span span) throws IOException {
     List<LatencySummary> summaries = new ArrayList<>();
     for (Map.Entry<LatencySeries, Map<LatencyPart, LatencyHistogram>> series : result.latencies().entrySet()) {
       for (Map.Entry<LatencyPart, LatencyHistogram> kind : series.getValue().entrySet()) {
-        Histogram histogram = kind.getValue().copy();
-        histogram.setStartTimeStamp(beginMillis);
-        histogram.setEndTimeStamp(beginMillis + (long) (seconds * 1000));
         List<Histogram> intervals = kind.getKey() == LatencyPart.RESPONSE && !series.getKey().isPart()
-            ? result.responses(OperationType.valueOf(series.getKey().name()), beginMillis)
-            : List.of(histogram);
+            ? result.responses(OperationType.valueOf(series.getKey().name()), span.beginMillis())
+            : span.asLog(kind.getValue().copy());
         LatencyKind stored = series.getKey().isPart() ? LatencyKind.PROBE : LatencyKind.valueOf(kind.getKey().name());
         summaries.add(write(phase, series.getKey().name(), stored, intervals));
       }
@@ -137,5 +134,17 @@ final class PhaseRecords {
     String file = HistogramLog.fileName(cellId, phase, operation, kind);
     HistogramLog.write(output.resolve(file), intervals);
     return LatencySummary.of(operation, kind, HistogramLog.read(output.resolve(file)), file);
+  }
+
+  /// A phase by the cell's clock, which stops between turns.
+  private record Span(long beginMillis, long endMillis) {
+    /// One interval over the whole phase. The copy has no tag, since HdrHistogram's tools skip tagged intervals.
+    List<Histogram> asLog(Histogram values) {
+      Histogram interval = values.copy();
+      interval.setTag(null);
+      interval.setStartTimeStamp(beginMillis);
+      interval.setEndTimeStamp(endMillis);
+      return List.of(interval);
+    }
   }
 }

@@ -38,9 +38,6 @@ public final class ReplicaLatencies {
         case WRITE -> Phase.REPLICA_WRITE;
         case SCAN -> Phase.REPLICA_SCAN;
       });
-      // The recorders stamp by the wall clock, which a simulated run must not store.
-      sum.setStartTimeStamp(0);
-      sum.setEndTimeStamp(0);
       return sum;
     }).toList();
   }

@@ -116,10 +116,7 @@ final class VirtualTime implements CellTime {
 
   @Override
   public Histogram takeHiccups() {
-    Histogram empty = new Histogram(DIGITS);
-    empty.setStartTimeStamp(stampMillis());
-    empty.setEndTimeStamp(stampMillis());
-    return empty;
+    return new Histogram(DIGITS);
   }
 
   @Override

@@ -52,5 +52,7 @@ class QuickstartTurnsTest {
         .allSatisfy(phase -> assertThat(Objects.requireNonNull(phase.turns()).rounds()).isGreaterThan(1));
     assertThat(Objects.requireNonNull(run.floor().phases()).getFirst().turns()).isNotNull();
     assertThat(out.resolve(RunStore.REPORT_FILE)).content().contains("leveled", "bitcask", "<svg");
+    HistogramLogChecks.assertReadable(RunStore.load(out));
+    HistogramLogChecks.assertOneTimeBase(RunStore.load(out));
   }
 }
