@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -27,6 +28,14 @@ record Expected(Options options) {
     return missing;
   }
 
+  /// How many there are, in all modes.
+  int count() {
+    Collection<Mode> given = options.getBenchModes();
+    long modes = Arrays.stream(Mode.values())
+        .filter(mode -> mode != Mode.All && (given.contains(mode) || given.contains(Mode.All))).count();
+    return without(List.of()).size() * (int) Math.max(1, modes);
+  }
+
   Collection<BenchmarkListEntry> benchmarks() {
     return BenchmarkList.defaultList().find(OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT),
         options.getIncludes(), options.getExcludes());
@@ -46,10 +55,6 @@ record Expected(Options options) {
   }
 
   private static String name(RunResult result) {
-    Map<String, String> parameters = new TreeMap<>();
-    for (Object key : result.getParams().getParamsKeys()) {
-      parameters.put((String) key, result.getParams().getParam((String) key));
-    }
-    return result.getParams().getBenchmark() + " " + parameters;
+    return result.getParams().getBenchmark() + " " + KeptResults.parameters(result.getParams());
   }
 }

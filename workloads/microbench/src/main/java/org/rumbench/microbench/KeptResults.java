@@ -24,6 +24,7 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.util.Utils;
 import org.rumbench.analysis.micro.MicroAnswer;
+import org.rumbench.analysis.micro.MicroCsv;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.machine.Home;
@@ -40,7 +41,7 @@ import org.rumbench.result.micro.MicroFork;
 import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 
-/// A run directory of microbenchmarks: scores, page and flame graphs.
+/// A run directory of microbenchmarks: scores, page, JMH's log and flame graphs.
 ///
 /// @param directory   where it is
 /// @param start       when the run began
@@ -67,6 +68,15 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
     return Home.present().runs();
   }
 
+  /// Where JMH's output goes.
+  Path log() {
+    return directory.resolve(JmhLog.FILE);
+  }
+
+  boolean hasLog() {
+    return log().toFile().length() > 0;
+  }
+
   /// Writes what was measured, and which benchmarks have no score. The record comes first, so that nothing
   /// else can lose it.
   void keep(Collection<RunResult> results, List<String> failures, List<String> notApplicable, boolean isProfiled)
@@ -85,13 +95,18 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
     MicroRun run = new MicroRun(directory.getFileName().toString(), provenance,
         results.stream().map(KeptResults::result).toList(), failures, pages, isProfiled, undrawn, notApplicable);
     run.store(directory);
+    Files.writeString(directory.resolve(RunStore.SUMMARY_FILE), MicroCsv.of(run));
     Files.writeString(directory.resolve(RunStore.REPORT_FILE), MicroPage.render(run));
     System.out.println("\n" + MicroText.render(run));
     System.out.println("results " + directory + "\nreport  " + directory.resolve(RunStore.REPORT_FILE));
+    System.out.println("log     " + log());
   }
 
   /// Removes the directory of a run that measured nothing, unless there is something in it.
   void dropEmpty() throws IOException {
+    if (!hasLog()) {
+      Files.deleteIfExists(log());
+    }
     try (Stream<Path> entries = Files.list(directory)) {
       if (entries.findAny().isPresent()) {
         return;
@@ -123,11 +138,20 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
     return pages;
   }
 
-  private static MicroResult result(RunResult of) {
-    TreeMap<String, String> parameters = new TreeMap<>();
-    for (Object key : of.getParams().getParamsKeys()) {
-      parameters.put((String) key, of.getParams().getParam((String) key));
+  /// The class and the method.
+  static String name(BenchmarkParams of) {
+    return of.getBenchmark().replaceFirst(".*\\.(?=[^.]+\\.[^.]+$)", "");
+  }
+
+  static SortedMap<String, String> parameters(BenchmarkParams of) {
+    SortedMap<String, String> parameters = new TreeMap<>();
+    for (Object key : of.getParamsKeys()) {
+      parameters.put((String) key, of.getParam((String) key));
     }
+    return parameters;
+  }
+
+  private static MicroResult result(RunResult of) {
     TreeMap<String, Double> others = new TreeMap<>();
     of.getSecondaryResults().forEach((name, result) -> {
       if (Double.isFinite(result.getScore())) {
@@ -136,7 +160,7 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
     });
     allocatedBytes(of).ifPresent(bytes -> others.put(MicroAnswer.ALLOCATION, bytes));
     Result<?> score = of.getPrimaryResult();
-    return new MicroResult(of.getParams().getBenchmark().replaceFirst(".*\\.(?=[^.]+\\.[^.]+$)", ""), parameters,
+    return new MicroResult(name(of.getParams()), parameters(of.getParams()),
         score.getScoreUnit(), score.getScore(), Double.isNaN(score.getScoreError()) ? null : Double.valueOf(score.getScoreError()),
         others, conditions(of.getParams()), of.getBenchmarkResults().stream().map(KeptResults::fork).toList());
   }
@@ -146,7 +170,7 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
     return of.getBenchmarkResults().stream().map(BenchmarkResult::getIterationResults)
         .flatMap(iterations -> iterations.stream().limit(iterations.size() - 1L))
         .map(iteration -> iteration.getSecondaryResults().get("gc.alloc.rate.norm"))
-        .filter(Objects::nonNull).mapToDouble(result -> result.getScore()).average();
+        .filter(Objects::nonNull).mapToDouble(result -> result.getScore()).filter(Double::isFinite).average();
   }
 
   private static MicroFork fork(BenchmarkResult of) {
@@ -173,7 +197,7 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
       conditions.put("mode", of.getMode().shortLabel());
     }
     if (of.getMeasurement().getBatchSize() != 1) {
-      conditions.put("batch size", Integer.toString(of.getMeasurement().getBatchSize()));
+      conditions.put(MicroAnswer.BATCH_SIZE, Integer.toString(of.getMeasurement().getBatchSize()));
     }
     if (of.getOpsPerInvocation() != 1) {
       conditions.put("operations per invocation", Integer.toString(of.getOpsPerInvocation()));

@@ -75,6 +75,9 @@ public final class Main {
       try {
         Options options = options(given, parsed.isQuick(), parsed.isProfiled() ? kept.directory() : null);
         return measure(withFlags(options, optionFlags), kept);
+      } catch (RunnerException e) {
+        System.err.println("rumbench: " + e.getMessage() + (kept.hasLog() ? "; see " + kept.log() : ""));
+        return 1;
       } finally {
         kept.dropEmpty();
       }
@@ -84,9 +87,6 @@ public final class Main {
       return refuse("'" + e.getPattern() + "' is not a regular expression: " + e.getDescription());
     } catch (IOException | UserException e) {
       return refuse(String.valueOf(e.getMessage()));
-    } catch (RunnerException e) {
-      System.err.println("rumbench: " + e.getMessage());
-      return 1;
     }
   }
 
@@ -117,12 +117,12 @@ public final class Main {
   private static int measure(Options options, KeptResults kept) throws IOException, RunnerException {
     Selection selection = new Selection(options);
     List<Options> passes = selection.passes();
-    List<RunResult> results = Passes.run(passes);
+    List<RunResult> results = Passes.run(passes, kept.log());
     List<String> failed = passes.stream().flatMap(pass -> new Expected(pass).without(results).stream()).toList();
     if (!results.isEmpty()) {
       kept.keep(results, failed, selection.notApplicable(), isSlowedDown(options));
     }
-    failed.forEach(each -> System.err.println("FAILED " + each + ": its output above says why"));
+    failed.forEach(each -> System.err.println("FAILED " + each + ": " + kept.log() + " says why"));
     return failed.isEmpty() ? 0 : 1;
   }
 

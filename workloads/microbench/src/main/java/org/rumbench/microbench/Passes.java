@@ -1,8 +1,10 @@
 package org.rumbench.microbench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +14,7 @@ import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.util.UnCloseablePrintStream;
@@ -20,18 +23,24 @@ import org.openjdk.jmh.util.UnCloseablePrintStream;
 final class Passes {
   private Passes() {}
 
-  /// The passes have the same options for output.
-  static List<RunResult> run(List<Options> passes) throws IOException, RunnerException {
+  /// The passes have the same options for output. JMH's output goes to `log`, and to the terminal only with `-v`.
+  static List<RunResult> run(List<Options> passes, Path log) throws IOException, RunnerException {
     Options options = passes.getFirst();
     List<RunResult> results = new ArrayList<>();
-    try (PrintStream file = options.getOutput().hasValue()
-        ? new PrintStream(options.getOutput().get(), StandardCharsets.UTF_8)
-        : null) {
-      PrintStream target = file == null ? System.out : file;
-      PrintStream out = new UnCloseablePrintStream(target, target.charset());
-      for (Options pass : passes) {
-        results.addAll(new Runner(pass,
-            OutputFormatFactory.createFormatInstance(out, options.verbosity().orElse(Defaults.VERBOSITY))).run());
+    boolean isVerbose = options.verbosity().hasValue() && !options.getOutput().hasValue();
+    PrintStream terminal = isVerbose ? System.out : null;
+    try (PrintStream file = options.getOutput().hasValue() ? new PrintStream(options.getOutput().get(), UTF_8) : null;
+        PrintStream out = new PrintStream(new JmhLog(log, file == null ? terminal : file), true, UTF_8)) {
+      OutputFormat full = OutputFormatFactory.createFormatInstance(
+          new UnCloseablePrintStream(out, UTF_8), options.verbosity().orElse(Defaults.VERBOSITY));
+      int total = passes.stream().mapToInt(pass -> new Expected(pass).count()).sum();
+      Progress progress = new Progress(full, System.out, total);
+      try {
+        for (Options pass : passes) {
+          results.addAll(new Runner(pass, isVerbose ? full : progress).run());
+        }
+      } finally {
+        progress.endUnfinished();
       }
     }
     if (options.getResult().hasValue() || options.getResultFormat().hasValue()) {

@@ -27,6 +27,7 @@ import org.rumbench.analysis.micro.MicroComparison;
 import org.rumbench.harness.command.RumbenchCommand;
 import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 
 /// All tests that run JMH are in this class, since JMH allows one run at a time on a machine.
@@ -105,7 +106,9 @@ class MainTest {
     micro(0, directory.resolve("base"), line);
     String text = micro(0, directory.resolve("set"), line + " --set bloomBitsPerKey=0");
 
-    assertThat(text).contains("-Drumbench.engine.leveled.bloomBitsPerKey=0", "options leveled.bloomBitsPerKey=0");
+    assertThat(text).contains("options leveled.bloomBitsPerKey=0");
+    assertThat(directory.resolve("set").resolve(JmhLog.FILE)).content(StandardCharsets.UTF_8)
+        .containsPattern("# VM options: .*-Drumbench.engine.leveled.bloomBitsPerKey=");
     assertThat(MicroComparison.of(MicroRun.load(directory.resolve("base")), MicroRun.load(directory.resolve("set")))
         .isOfOneExperiment()).isTrue();
   }
@@ -159,6 +162,43 @@ class MainTest {
 
   @Test
   @Tag("deep")
+  void eachBenchmarkHasOneLineAndOneRowThatNameItsBatch(@TempDir Path directory) throws IOException {
+    Path out = directory.resolve("out");
+    String text = micro(0, out, "EngineBenchmark.present --engines leveled --records 100 -bs 100 -bm avgt,thrpt"
+        + " -f 0 -wi 0 -i 3 -r 20ms");
+
+    String name = "EngineBenchmark.present design=leveled records=100 valueBytes=100, batch of 100: ";
+    assertThat(text.lines().filter(line -> !line.startsWith("rumbench: ")).takeWhile(line -> !line.isEmpty()))
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("[1/2] " + name).containsPattern("[0-9] ops/.s$"),
+            line -> assertThat(line).startsWith("[2/2] " + name).containsPattern("[0-9] .s/op$"));
+    assertThat(text).contains("Get, batch of 100, mode=avgt: ");
+    assertThat(out.resolve(JmhLog.FILE)).content(StandardCharsets.UTF_8)
+        .contains("# JMH version", "Iteration   3", "# Run complete");
+    List<String> rows = Files.readAllLines(out.resolve(RunStore.SUMMARY_FILE));
+    assertThat(rows).hasSize(3).first().asString()
+        .startsWith("benchmark,design,records,valueBytes,mode,score,error,unit,forks,").contains(",batch-size,");
+    MicroResult result = MicroRun.load(out).results().getLast();
+    String[] fields = rows.getLast().split(",", -1);
+    assertThat(fields).startsWith("EngineBenchmark.present", "leveled", "100", "100", "avgt");
+    assertThat(Double.parseDouble(fields[5])).isEqualTo(result.score());
+    assertThat(Double.valueOf(fields[6])).isEqualTo(result.error());
+    assertThat(rows.getLast()).contains("," + result.unit() + ",0,", "without forks");
+  }
+
+  @Test
+  void theLogHasNoSecretOfTheJvmOptions(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve(JmhLog.FILE);
+    try (PrintStream log = new PrintStream(new JmhLog(file, null), true, StandardCharsets.UTF_8)) {
+      log.print("# VM options: -Xmx1g -Da=");
+      log.print("secret\n# VM options: <none>\nNOTE: Picked up JDK_JAVA_OPTIONS: -Db=secret\n± $1");
+    }
+    assertThat(Files.readAllLines(file)).containsExactly("# VM options: -Xmx1g -Da=REDACTED", "# VM options: <none>",
+        "NOTE: Picked up JDK_JAVA_OPTIONS: -Db=REDACTED", "± $1");
+  }
+
+  @Test
+  @Tag("deep")
   void threadsShareOneStoreAndWriteOneAtATime(@TempDir Path directory) throws IOException {
     micro(0, directory.resolve("out"), "EngineBenchmark.put --engines watched --records 100 -t 2" + IN_THIS_JVM,
         "--plugins", WatchedDesign.jar(directory));
@@ -200,7 +240,8 @@ class MainTest {
   void eachForkFindsThePluginAndIsARepeat(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("out");
     assertThat(micro(0, out, "EngineBenchmark.present --engines watched --records 100 --quick -f 2 -i 5 -r 10ms -wi 0",
-        "--plugins", WatchedDesign.jar(directory))).contains("forks 2 · iterations 5 × 10 ms", "run is too short");
+        "--plugins", WatchedDesign.jar(directory))).contains("forks 2 · iterations 5 × 10 ms", "run is too short")
+        .containsPattern("\\[1/1] EngineBenchmark.present design=watched .*: [0-9,.]+ ns/op\n");
     MicroRun run = MicroRun.load(out);
     assertThat(run.results().getFirst().forks()).hasSize(2);
     Map<String, Double> others = run.results().getFirst().others();
@@ -271,7 +312,8 @@ class MainTest {
   @Tag("deep")
   void aFailedBenchmarkFailsTheCommandAndIsNamedBesideTheScores(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("micro");
-    micro(1, out, "readOnHeap -p medium=channel,lost" + IN_THIS_JVM);
+    assertThat(micro(1, out, "readOnHeap -p medium=channel,lost" + IN_THIS_JVM))
+        .contains("[2/2] StorageReadBenchmark.readOnHeap medium=lost: failed\n");
     MicroRun run = MicroRun.load(out);
     assertThat(run.results()).singleElement()
         .satisfies(result -> assertThat(result.parameters()).containsValue("channel"));
@@ -279,7 +321,9 @@ class MainTest {
     assertThat(out.resolve(RunStore.REPORT_FILE)).content(StandardCharsets.UTF_8).contains("medium=lost");
 
     Path none = directory.resolve("none");
-    micro(1, none, "readOnHeap -p medium=lost" + IN_THIS_JVM);
-    assertThat(none).doesNotExist();
+    Path log = none.resolve(JmhLog.FILE);
+    assertThat(micro(1, none, "readOnHeap -p medium=lost" + IN_THIS_JVM)).contains(log + " says why");
+    assertThat(log).content(StandardCharsets.UTF_8).contains("<failure>", "Exception");
+    assertThat(MicroRun.isIn(none)).isFalse();
   }
 }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.statistics.MedianInterval;
 import org.rumbench.analysis.text.Units;
@@ -26,6 +27,8 @@ public final class MicroAnswer {
   public static final String JVM_FLAGS = "JVM flags";
   /// The condition with the engine options that were set.
   public static final String OPTIONS = "options";
+  /// The condition with the number of calls that JMH counts as one operation; absent if that is 1.
+  public static final String BATCH_SIZE = "batch size";
   /// The name of the allocation without JMH's tear-down, among a result's other figures.
   public static final String ALLOCATION = "allocated, B/op";
 
@@ -99,6 +102,13 @@ public final class MicroAnswer {
     if (run.results().stream().anyMatch(MicroGroup::isDisturbed)) {
       warnings.add("Noisy machine: other processes disturbed the scores with a *, so measure them again.");
     }
+    warnings.addAll(warningsOfAllScores());
+    return warnings;
+  }
+
+  /// Those that concern each score of the run.
+  List<String> warningsOfAllScores() {
+    List<String> warnings = new ArrayList<>();
     if (List.of(run.provenance().commandLine().split(" ", -1)).contains("--quick")) {
       warnings.add("The run is too short: --quick hardly warms the JVM up, so do not quote its scores.");
     }
@@ -140,10 +150,14 @@ public final class MicroAnswer {
 
   private List<String> row(MicroGroup group, MicroResult result) {
     Double error = result.error();
-    Double allocatedBytes = result.others().getOrDefault(ALLOCATION, result.others().get(JMH_ALLOCATION));
+    Double allocatedBytes = allocatedBytes(result);
     return List.of(group.title(), name(group, result), score(result),
         error == null ? NONE : "± " + Units.number(error),
         group.results().size() == 1 ? NONE : String.join(", ", placing(group, result).lines()),
         allocatedBytes == null ? NONE : String.format(Locale.ROOT, "%,.1f", allocatedBytes));
+  }
+
+  static @Nullable Double allocatedBytes(MicroResult result) {
+    return result.others().getOrDefault(ALLOCATION, result.others().get(JMH_ALLOCATION));
   }
 }

@@ -46,15 +46,22 @@ public record MicroGroup(String title, List<MicroResult> results) {
     if (shared.remove(DESIGN) == null) {
       shared.clear();
     }
-    shared.put("mode", conditions(result).getOrDefault("mode", "avgt"));
+    shared.put("mode", mode(result));
     return shared;
+  }
+
+  /// JMH's short name of what the score is.
+  static String mode(MicroResult result) {
+    return conditions(result).getOrDefault("mode", "avgt");
   }
 
   private static String title(MicroResult result, MicroRun run) {
     List<Map<String, String>> others = run.results().stream()
         .filter(other -> other.benchmark().equals(result.benchmark())).map(MicroGroup::shared).toList();
     String own = distinctive(shared(result), others);
-    return OPERATIONS.getOrDefault(result.benchmark(), result.benchmark()) + (own.isEmpty() ? "" : ", " + own);
+    String batchSize = conditions(result).get(MicroAnswer.BATCH_SIZE);
+    return OPERATIONS.getOrDefault(result.benchmark(), result.benchmark())
+        + (batchSize == null ? "" : ", batch of " + batchSize) + (own.isEmpty() ? "" : ", " + own);
   }
 
   private static String distinctive(Map<String, String> own, List<? extends Map<String, String>> all) {
