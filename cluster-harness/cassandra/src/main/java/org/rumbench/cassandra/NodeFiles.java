@@ -25,8 +25,8 @@ record NodeFiles(Path directory, String address, int storagePort, int cqlPort) {
     return String.join("\n",
         "cluster_name: rumbench",
         "partitioner: org.apache.cassandra.dht.Murmur3Partitioner",
-        // Like ours, a coordinator then reads its own replica first; SimpleSnitch reads in ring order. This snitch needs
-        // no file, and puts all nodes on 127.0.0.x into one rack of the data centre "0".
+        // Like ours, a coordinator then reads its own replica first; SimpleSnitch reads in ring order. This snitch
+        // needs no file, and puts all nodes on 127.0.0.x into one rack of the data centre "0".
         "endpoint_snitch: RackInferringSnitch",
         // As under the read policy ask-r, which does not avoid slow replicas.
         "dynamic_snitch: false",

@@ -13,7 +13,7 @@ import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.format.OutputFormat;
 import org.rumbench.analysis.text.Units;
 
-/// Prints one line per benchmark: its name when it starts, and its score when it ends. JMH's own format gets everything.
+/// Prints one line per benchmark: its name when it starts, and its score when it ends. JMH's format gets everything.
 final class Progress implements OutputFormat {
   private final OutputFormat full;
   private final PrintStream terminal;
@@ -75,7 +75,8 @@ final class Progress implements OutputFormat {
   }
 
   @Override
-  public void iterationResult(BenchmarkParams benchmark, IterationParams iteration, int number, IterationResult result) {
+  public void iterationResult(
+      BenchmarkParams benchmark, IterationParams iteration, int number, IterationResult result) {
     full.iterationResult(benchmark, iteration, number, result);
   }
 
