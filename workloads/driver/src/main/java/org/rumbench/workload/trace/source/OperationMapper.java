@@ -53,11 +53,14 @@ final class OperationMapper {
   private final BitSet deletedStarts = new BitSet();
   /// Namespaces that were emptied, in which a new key is known to have no record.
   private final Set<Integer> flushed = new HashSet<>();
-  /// Likewise the deleted ranges, merged, from first key to end.
-  private final NavigableMap<byte[], byte[]> deletedRanges = new TreeMap<>(Arrays::compareUnsigned);
+  /// Likewise the deleted ranges.
+  private final KeyRanges deletedRanges = new KeyRanges();
+  private final RangeScans rangeScans = new RangeScans();
+  /// Keys that have only been the start of a scan with an end key, which says nothing about their record.
+  private final IntHashSet rangeStarts = new IntHashSet();
   /// The sizes of the known fields of each hash, names included.
   private final Map<Integer, Map<String, Integer>> hashes = new HashMap<>();
-  /// By namespace, the keys that may have a record; kept from the first deletion of a range on.
+  /// By namespace, the keys that may have a record; kept from the first deletion or scan of a range on.
   private @Nullable Map<Integer, NavigableMap<byte[], Integer>> sortedKeys;
   private long bytesUntilSweep;
   private int fallbackValueBytes = 100;
@@ -188,11 +191,14 @@ final class OperationMapper {
 
   /// Whether the trace has shown nothing about the key yet.
   private boolean isUnknown() {
-    if (!writer.isUnused(key) || flushed.contains(namespaces[key]) || flushed.contains(-1)) {
+    if (!isUnnamed() || flushed.contains(namespaces[key]) || flushed.contains(-1)) {
       return false;
     }
-    Map.Entry<byte[], byte[]> range = deletedRanges.isEmpty() ? null : deletedRanges.floorEntry(writer.keyBytes(key));
-    return range == null || Arrays.compareUnsigned(writer.keyBytes(key), range.getValue()) >= 0;
+    return deletedRanges.isEmpty() || !deletedRanges.contains(writer.keyBytes(key));
+  }
+
+  private boolean isUnnamed() {
+    return writer.isUnused(key) || rangeStarts.contains(key);
   }
 
   /// A get whose outcome the source does not show.
@@ -209,7 +215,8 @@ final class OperationMapper {
   /// A get that returned a value of this size in the source.
   void hit(int valueBytes) {
     scanStarts.remove(key);
-    if (writer.isUnused(key)) {
+    if (isUnnamed()) {
+      rangeScans.onPreload(key, writer);
       preload(valueBytes);
     } else if (!isStored()) {
       note("differs: recorded hit that misses in the replay");
@@ -346,13 +353,7 @@ final class OperationMapper {
     if (sortedKeys().containsKey(namespace)) {
       deleteAll(sortedKeys().get(namespace).subMap(first, end));
     }
-    for (Map.Entry<byte[], byte[]> met = deletedRanges.floorEntry(end);
-        met != null && Arrays.compareUnsigned(met.getValue(), first) >= 0; met = deletedRanges.floorEntry(end)) {
-      deletedRanges.remove(met.getKey());
-      first = Arrays.compareUnsigned(met.getKey(), first) < 0 ? met.getKey() : first;
-      end = Arrays.compareUnsigned(met.getValue(), end) > 0 ? met.getValue() : end;
-    }
-    deletedRanges.put(first, end);
+    deletedRanges.add(first, end);
   }
 
   private void deleteAll(Map<byte[], Integer> keys) {
@@ -372,7 +373,7 @@ final class OperationMapper {
   private boolean isPrefixOfNextRecord() {
     byte[] start = writer.keyBytes(key);
     NavigableMap<byte[], Integer> keys = Objects.requireNonNull(sortedKeys().get(namespaces[key]));
-    return key == emptyKey || ScanStarts.isPrefix(start, keys.higherKey(start));
+    return key == emptyKey || ScanStarts.isPrefixOfAny(start, keys);
   }
 
   private Map<Integer, NavigableMap<byte[], Integer>> sortedKeys() {
@@ -400,6 +401,25 @@ final class OperationMapper {
     append(TraceOperation.SCAN, records, 0);
   }
 
+  /// A scan of the records from the selected key, which `bytes` has too, up to but without another; at most `limit`.
+  void scanRange(byte[] bytes, int from, int fromEnd, int to, int toEnd, int limit) {
+    int start = key;
+    int namespace = namespaces[start];
+    byte[] first = Arrays.copyOf(keyBytes, encode(namespace, bytes, from, fromEnd));
+    byte[] end = Arrays.copyOf(keyBytes, encode(namespace, bytes, to, toEnd));
+    NavigableMap<byte[], Integer> keys = Objects.requireNonNull(sortedKeys().get(namespace));
+    int count = rangeScans.count(keys, first, end, limit, each -> writer.valueBytes(each, nowMicros()) != Trace.ABSENT);
+    note(count == 0 ? "mapped: scan of a range without a known record to a scan of 1 record"
+        : "mapped: end key of a scan to the number of known records before it");
+    key = start;
+    boolean isUnnamed = isUnnamed();
+    int longest = Math.min(limit, ImportOptions.MAX_SCAN_LENGTH);
+    append(TraceOperation.SCAN, Math.clamp(Math.round(count / options.sample()), 1, longest), 0);
+    if (isUnnamed) {
+      rangeStarts.add(key);
+    }
+  }
+
   /// A scan in a source whose clients start at a record.
   void scanFromRecord(int records) {
     assumeExists();
@@ -418,6 +438,7 @@ final class OperationMapper {
   }
 
   private void append(TraceOperation operation, int size, long ttlMillis) {
+    rangeStarts.remove(key);
     writer.append(nowMicros(), operation, key, size, ttlMillis);
   }
 
@@ -458,6 +479,7 @@ final class OperationMapper {
 
   private void assumeExists() {
     if (isUnknown()) {
+      rangeScans.onPreload(key, writer);
       preloadUnsized();
     }
     scanStarts.remove(key);
@@ -523,6 +545,7 @@ final class OperationMapper {
       throw new IllegalArgumentException(fileName + ": no get, put, delete or scan"
           + (options.sample() < 1 ? " in the sample; raise --sample" : " to import"));
     }
+    rangeScans.finish(fileName);
     resolveScanStarts();
     if (options.sample() < 1 && sourceOperations.keySet().stream().anyMatch(SCAN_NAME.asMatchPredicate())) {
       note("warning: a sample keeps a scan only with its start key, and at its full length, so the number and the "

@@ -36,6 +36,27 @@ class ScanImportTest {
   }
 
   @Test
+  void unpaddedNumbersAreRecords() {
+    String scans = IntStream.rangeClosed(1, 2000).mapToObj(i -> "scan," + i + ",10\n").collect(Collectors.joining());
+
+    assertThat(preloaded(imported(HEADER + scans))).hasSize(2000);
+  }
+
+  @Test
+  void aRangeDeleteTellsNumbersFromPrefixes() {
+    Trace trace = imported("""
+        0x31 6 0 0 1
+        0x32 6 0 0 1
+        0x3130 1 0 9 2
+        0x3230 1 0 9 2
+        0x3278 1 0 9 2
+        0x30 0x39 4 0 0 3
+        """);
+
+    assertThat(preloaded(trace)).containsExactly("1 9");
+  }
+
+  @Test
   void anEmptyStartKeyIsAPosition() {
     Trace trace = imported(HEADER + "put,a,9\nscan,,5");
 
@@ -142,7 +163,8 @@ class ScanImportTest {
   void aDeleteWithAnEndKeyIsWarnedOf(String column) {
     String rows = "op,key,size," + column + "\nput,a,4,\nscan,a,2,c\ndelete,a,,\n";
 
-    assertThat(imported(rows).summary().notes()).isEqualTo(Map.of("dropped: end key of a get, put or scan", 1L));
+    assertThat(imported(rows).summary().notes())
+        .isEqualTo(Map.of("dropped: end key of a get, a put or a scan with a length", 1L));
     assertThat(imported(rows + "delete,a,,c").summary().warnings()).singleElement().asString()
         .contains("a delete with an end key removes only its start key");
   }
@@ -157,7 +179,8 @@ class ScanImportTest {
       Set<String> named = new HashSet<>();
       List<String> scans = new ArrayList<>();
       for (int i = random.nextInt(1, 60); i > 0; i--) {
-        String key = Integer.toString(random.nextInt(1, 2 << random.nextInt(8)), 3);
+        String key = Integer.toString(random.nextInt(1, 2 << random.nextInt(8)), 4)
+            .replace('0', '/').replace('3', 'x');
         String operation = List.of("get", "put", "delete", "scan", "scan", "scan").get(random.nextInt(6));
         csv.append(String.join(",", operation, key, operation.equals("put") ? "5" : "", i + "\n"));
         firstOperations.putIfAbsent(key, operation);
@@ -170,7 +193,8 @@ class ScanImportTest {
       Set<String> keys = firstOperations.keySet();
       List<String> positions = keys.stream()
           .filter(key -> !named.contains(key))
-          .filter(key -> keys.stream().anyMatch(other -> other.startsWith(key) && !other.equals(key)))
+          .filter(key -> keys.stream()
+              .anyMatch(other -> other.matches(key + (key.matches(".*\\d") ? "\\D.*" : ".+"))))
           .toList();
       List<String> records = keys.stream()
           .filter(key -> !positions.contains(key) && !"put".equals(firstOperations.get(key)))
