@@ -149,7 +149,7 @@ final class AnswerText {
     if (column.metric().equals(Metric.FILE_READS) || column.metric().equals(Metric.SCAN_FILE_READS)) {
       return RunText.wrap(column.unit(), BRIEF_HEADING_WIDTH).lines().toList();
     }
-    boolean needsNoUnit = Headlines.impliesUnit(column.metric());
+    boolean needsNoUnit = Headlines.impliesUnit(column.metric()) && !column.unit().equals(AnswerTable.MEAN_AND_PEAK);
     return (RunText.wrap(column.name(), BRIEF_HEADING_WIDTH) + (needsNoUnit ? "" : column.unit())).lines().toList();
   }
 

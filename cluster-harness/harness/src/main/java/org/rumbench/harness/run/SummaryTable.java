@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -65,7 +66,7 @@ public final class SummaryTable {
       new Column("space amp", Metric.ENGINE_SPACE_MEAN, "mean disk bytes per live byte, without preallocated space"),
       new Column("final space amp", Metric.ENGINE_SPACE,
           "disk bytes per live byte at the end, one point of a compaction cycle"),
-      new Column("peak", Metric.ENGINE_SPACE_PEAK, "the most in any phase, with preallocated space"),
+      new Column("peak", Metric.ENGINE_SPACE_PEAK, "the most, with preallocated space"),
       new Column("memory", Metric.MEMORY_PEAK_PER_NODE, "peak of a node"),
       new Column("per key", Metric.MEMORY_PER_KEY, "indexes, filters and key directory, outside caches"));
   private static final List<Metric> OMITTED_IF_ZERO = List.of(Metric.STALE_READS, Metric.READ_BEFORE_WRITE);
@@ -107,11 +108,20 @@ public final class SummaryTable {
     cost.notes.add(run.cells().stream().anyMatch(cell -> cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent())
         ? "over the amplification phase, equal work for every design"
         : "over all phases after loading");
+    peakWindow(run).ifPresent(cost.notes::add);
     run.cells().forEach(cell -> cell.comparable(Layer.ENGINE).map(Amplification::space).filter(space -> space.liveBytes() == 0)
         .ifPresent(space -> cost.notes.add(
             cell.id() + " ends without live records, so without a final space amplification; "
                 + Units.dataSize((double) space.allocatedBytes()) + " remain")));
     return cost.cells(costs(run));
+  }
+
+  /// Says where the peak covers more than the amplification phase.
+  private static Optional<String> peakWindow(RunRecord run) {
+    List<Cell> cells = run.cells().stream().filter(cell -> Metric.ENGINE_SPACE_PEAK.of(cell).isPresent()).toList();
+    long whole = cells.stream().filter(cell -> cell.space() != null && cell.space().countedPeakBytes() == null).count();
+    String exception = whole < cells.size() ? ", unless a workload hardly writes" : "";
+    return Optional.of("the peak covers all phases after loading" + exception).filter(_ -> whole > 0);
   }
 
   private static List<Column> costs(RunRecord run) {

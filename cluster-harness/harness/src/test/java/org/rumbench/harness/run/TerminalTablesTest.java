@@ -14,6 +14,7 @@ import org.rumbench.result.GoalFigure;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -44,6 +45,14 @@ class TerminalTablesTest {
     assertThat(line(table, "leveled_r1")).doesNotContain("(");
     assertThat(line(table, "tiered_r1")).containsPattern("(\\([0-9.]+ (us|ms|s)\\) +){4}");
     assertThat(table.replace('\n', ' ')).contains("in brackets: latencies of an overloaded phase");
+  }
+
+  @Test
+  void theLegendSaysWhereThePeakCoversTheTimedPhases() throws IOException {
+    Path run = RunArchive.unpack(Path.of("../../results/published/quickstart.zip"), root);
+
+    assertThat(SummaryTable.amplification(RunStore.load(run).record()).replace('\n', ' '))
+        .contains("the peak covers all phases after loading;");
   }
 
   @Test

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Footprint;
@@ -51,6 +53,8 @@ public record AnswerTable(
   public static final String FLOOR_NAME = "no-op engine";
   /// The note that explains it.
   public static final String FLOOR_NOTE = "The no-op engine stores nothing.";
+  /// The unit of a column whose entries have a peak.
+  public static final String MEAN_AND_PEAK = "mean (peak)";
 
   static final String MODELLED = "Simulated times are modelled, not measured.";
   static final String NEEDS_REPEATS = "Some values are not compared: " + PairEvidence.NEEDS_REPEATS + ".";
@@ -78,17 +82,29 @@ public record AnswerTable(
   }
 
   /// A value with its interval, and the verdicts against its rivals.
-  public record Entry(Estimate estimate, Placing placing, boolean hasWarning, List<PairVerdict> verdicts) {
+  ///
+  /// @param peak stands beside a mean space amplification, without verdicts
+  public record Entry(
+      Estimate estimate, Placing placing, boolean hasWarning, List<PairVerdict> verdicts, @Nullable Entry peak) {
     private static Entry alone(double value, boolean hasWarning) {
-      return new Entry(new Estimate(value, null, null, 1), Placing.NONE, hasWarning, List.of());
+      return new Entry(new Estimate(value, null, null, 1), Placing.NONE, hasWarning, List.of(), null);
     }
 
     Entry placed(Placing.Kind kind) {
-      return new Entry(estimate, Placing.of(kind), hasWarning, verdicts);
+      return new Entry(estimate, Placing.of(kind), hasWarning, verdicts, peak);
     }
 
     Entry withoutVerdicts() {
-      return new Entry(estimate, Placing.NONE, hasWarning, List.of());
+      return new Entry(estimate, Placing.NONE, hasWarning, List.of(), peak);
+    }
+
+    private Entry withPeak(Entry other) {
+      boolean hasBoth = !Double.isNaN(value()) && !Double.isNaN(other.value());
+      return hasBoth ? new Entry(estimate, placing, hasWarning, verdicts, other.withoutVerdicts()) : this;
+    }
+
+    Entry withoutPeak() {
+      return new Entry(estimate, placing, hasWarning, verdicts, null);
     }
 
     /// The median of the repeats; NaN if there is none.
@@ -101,14 +117,21 @@ public record AnswerTable(
       return Standing.of(verdicts);
     }
 
-    /// The value, with an asterisk if a warning affects it.
+    /// The value, with an asterisk if a warning affects it, and its peak.
     public String number() {
+      return ownNumber() + (peak == null ? "" : " (" + peak.number() + ")");
+    }
+
+    private String ownNumber() {
       return Double.isNaN(value()) ? "-" : Units.number(value()) + (hasWarning ? "*" : "");
     }
 
     /// The same with its interval.
     public String text() {
-      return (number() + " " + Uncertainty.text(estimate)).strip();
+      String interval = Uncertainty.text(estimate);
+      return interval.isEmpty()
+          ? number()
+          : ownNumber() + " " + interval + (peak == null ? "" : ", peak " + peak.number());
     }
   }
 
@@ -122,6 +145,8 @@ public record AnswerTable(
     List<Metric> metrics = fitting(wanted.stream().distinct()
         .filter(metric -> !rivals.measured(metric).isEmpty())
         .toList());
+    Predicate<Metric> hasPeak =
+        metric -> metric.equals(Metric.ENGINE_SPACE_MEAN) && PeakSpace.isMissing(metrics, rivals);
     List<Row> rows = new ArrayList<>();
     for (List<CellSummary> point : rivals.points()) {
       String group = rivals.points().size() > 1 && !rivals.isOfOneDesign()
@@ -131,14 +156,17 @@ public record AnswerTable(
       List<CellSummary> applicable = point.stream().filter(each -> !InapplicableDesigns.includes(each)).toList();
       applicable.forEach(summary -> rows.add(new Row(group,
           name(rivals, summary, metrics) + rates(metrics, List.of(summary), named), summary.design(),
-          metrics.stream().map(metric -> entry(rivals, rivals.source(metric, summary), metric)).toList(),
+          metrics.stream().map(metric -> rowEntry(rivals, summary, metric, hasPeak.test(metric))).toList(),
           labels.text().apply(summary))));
       List<Entry> floor = metrics.stream().map(metric -> floor(run, point, metric)).toList();
       if (!floor.stream().allMatch(ABSENT::equals)) {
         rows.add(new Row(group, FLOOR_NAME, FLOOR, floor, ""));
       }
     }
-    return new AnswerTable(metrics.stream().map(AnswerTable::column).toList(), List.copyOf(rows),
+    List<Column> columns = metrics.stream()
+        .map(metric -> hasPeak.test(metric) ? new Column(metric, column(metric).name, MEAN_AND_PEAK) : column(metric))
+        .toList();
+    return new AnswerTable(columns, List.copyOf(rows),
         summaries.stream().anyMatch(rivals::isBaseline), notes(run, metrics, rows), labels.title());
   }
 
@@ -177,10 +205,15 @@ public record AnswerTable(
     return new Column(metric, name, UNITS.getOrDefault(metric, unit));
   }
 
+  private static Entry rowEntry(Rivals rivals, CellSummary summary, Metric metric, boolean hasPeak) {
+    Entry entry = entry(rivals, rivals.source(metric, summary), metric);
+    return hasPeak ? entry.withPeak(rowEntry(rivals, summary, Metric.ENGINE_SPACE_PEAK, false)) : entry;
+  }
+
   static Entry entry(Rivals rivals, CellSummary summary, Metric metric) {
     List<PairVerdict> verdicts = rivals.verdicts(metric, summary);
     return new Entry(Uncertainty.of(metric, summary).orElse(ABSENT.estimate),
-        Placing.of(verdicts, rivals.hasBaselines()), !summary.doubts(metric).isEmpty(), verdicts);
+        Placing.of(verdicts, rivals.hasBaselines()), !summary.doubts(metric).isEmpty(), verdicts, null);
   }
 
   private static Entry floor(RunRecord run, List<CellSummary> point, Metric metric) {
@@ -271,7 +304,7 @@ public record AnswerTable(
 
   /// The end of the caption, which holds without ratios and intervals too.
   public String remarks() {
-    boolean hasWarning = entries().anyMatch(entry -> entry.number().endsWith("*"));
+    boolean hasWarning = entries().anyMatch(entry -> entry.number().contains("*"));
     return ((hasWarning ? "* marks a warning. " : "") + String.join(" ", notes)).strip();
   }
 

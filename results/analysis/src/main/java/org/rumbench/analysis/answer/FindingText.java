@@ -61,7 +61,7 @@ final class FindingText {
       case Undecided undecided -> undecided(undecided);
       case Trend trend -> trends.next(trend);
       case Overload overload -> overload.overloads().sentence();
-    } + ".").toList();
+    } + "." + PeakSpace.caveat(finding, rivals)).toList();
   }
 
   /// "wisckey writes the least; leveled writes 2.0 times as much", or "Fewest writes: bitcask and wisckey".

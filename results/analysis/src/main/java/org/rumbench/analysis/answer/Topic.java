@@ -5,7 +5,8 @@ import org.rumbench.analysis.metric.Metric;
 /// What a metric is about, in the order in which findings stand, and the words for it.
 enum Topic {
   WRITES("writes", "Fewest writes", "writes the least", "writes less", "writes %s times as much"),
-  SPACE("disk use", "Least disk use", "needs the least disk", "needs less disk", "needs %s times as much"),
+  SPACE("mean disk use", "Least mean disk use", "needs the least disk on average", "needs less disk on average",
+      "needs %s times as much"),
   FINAL_SPACE,
   GETS("reads per get", "Fewest reads per get", "reads the least per get", "reads less per get",
       "reads %s times as often"),

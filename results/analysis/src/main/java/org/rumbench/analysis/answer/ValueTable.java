@@ -72,7 +72,9 @@ public record ValueTable(List<String> columns, List<Group> groups, List<String> 
         .map(point -> new Group(point.getKey(), point.getValue().stream().map(row -> row(table, row)).toList()))
         .toList();
     List<String> columns = table.columns().stream()
-        .map(column -> column.name() + (column.unit().matches("×?") ? "" : " (" + column.unit() + ")"))
+        .map(column -> column.unit().equals(AnswerTable.MEAN_AND_PEAK)
+            ? column.name() + ", " + column.unit()
+            : column.name() + (column.unit().matches("×?") ? "" : " (" + column.unit() + ")"))
         .toList();
     return new ValueTable(columns, groups, table.notes());
   }
@@ -81,8 +83,14 @@ public record ValueTable(List<String> columns, List<Group> groups, List<String> 
     List<Field> fields = new ArrayList<>();
     for (int column = 0; column < row.entries().size(); column++) {
       Metric metric = table.columns().get(column).metric();
-      Value value = new Value(metric, row.point(), row.name(), row.entries().get(column), table.isOfBaselines());
-      fields.add(new Field(List.of(value), "%s", ""));
+      AnswerTable.Entry entry = row.entries().get(column);
+      Value value = new Value(metric, row.point(), row.name(), entry.withoutPeak(), table.isOfBaselines());
+      if (entry.peak() == null) {
+        fields.add(new Field(List.of(value), "%s", ""));
+      } else {
+        Value peak = new Value(Metric.ENGINE_SPACE_PEAK, row.point(), row.name(), entry.peak(), false);
+        fields.add(new Field(List.of(value, peak), "%s (%s)", ""));
+      }
     }
     String label = row.label().isEmpty() ? "" : ", " + table.labelTitle() + ": " + row.label();
     return new Row(row.name() + label, fields);

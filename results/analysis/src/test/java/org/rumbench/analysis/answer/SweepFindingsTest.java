@@ -70,15 +70,15 @@ class SweepFindingsTest {
   @Test
   void theChangeOfAMetricComesBeforeThatOfTheBestDesign() throws IOException {
     assertThat(sentences(1.1, 2.2, 3.3)).containsExactly(
-        "Going from value-bytes 100 to 10,000 raises disk use for leveled.",
-        "Least disk use: leveled with value-bytes 100; bitcask with value-bytes 1kB and 10,000.");
+        "Going from value-bytes 100 to 10,000 raises mean disk use for leveled.",
+        "Least mean disk use: leveled with value-bytes 100; bitcask with value-bytes 1kB and 10,000.");
   }
 
   @Test
   void aSweepWithoutAChangeSaysSo() throws IOException {
     assertThat(sentences(1.1, 1.1, 1.1)).containsExactly(
-        "From value-bytes 100 to 10,000, no significant change in disk use.",
-        "leveled needs the least disk at every point.");
+        "From value-bytes 100 to 10,000, no significant change in mean disk use.",
+        "leveled needs the least disk on average at every point.");
   }
 
   @Test
@@ -90,13 +90,14 @@ class SweepFindingsTest {
     assertThat(sentences(onlyLeveled(rising)))
         .containsExactly("Going from threads 2 to 4 raises mean space amplification from 2 to 3.");
     assertThat(sentences(onlyLeveled(level)))
-        .containsExactly("From threads 2 to 4, no significant change in disk use*.");
-    assertThat(sentences(level)).startsWith("From threads 1 to 4, no significant change in disk use* where compared.");
+        .containsExactly("From threads 2 to 4, no significant change in mean disk use*.");
+    assertThat(sentences(level))
+        .startsWith("From threads 1 to 4, no significant change in mean disk use* where compared.");
     RunRecord both = ChangedRuns.cells(rising, cell ->
         cell.design().equals("bitcask") && cell.sweep().containsValue("4")
             ? ChangedRuns.steadySpace(cell, 2, 1.99, 2.01)
             : cell);
-    assertThat(sentences(both)).startsWith("Going from threads 1 to 4 raises disk use where compared.");
+    assertThat(sentences(both)).startsWith("Going from threads 1 to 4 raises mean disk use where compared.");
   }
 
   private static RunRecord overBudgetAtFirst(RunRecord run) {
@@ -107,7 +108,7 @@ class SweepFindingsTest {
 
   @Test
   void aCurveMayTurn() throws IOException {
-    assertThat(sentences(2.2, 3.3, 1.8).getFirst()).endsWith(" raises and then lowers disk use for leveled.");
+    assertThat(sentences(2.2, 3.3, 1.8).getFirst()).endsWith(" raises and then lowers mean disk use for leveled.");
   }
 
   @Test
@@ -133,14 +134,15 @@ class SweepFindingsTest {
     RunRecord run = ChangedRuns.cells(spaces("value-bytes", List.of("100", "1000", "10000"), 1.1, 1.1, 1.1),
         cell -> cell.sweep().containsValue("10000") ? cell.withMarks(interrupted) : cell);
 
-    assertThat(sentences(run)).endsWith("leveled needs the least disk with value-bytes 100 and 1,000.");
+    assertThat(sentences(run)).endsWith("leveled needs the least disk on average with value-bytes 100 and 1,000.");
   }
 
   @Test
   void aPointWithoutADecidedPairBelongsToNoDesign() throws IOException {
     assertThat(sentences(1.1, 1.5, 3))
-        .endsWith("Least disk use: leveled with value-bytes 100; bitcask with value-bytes 10,000.");
-    assertThat(sentences(1.1, 1.1, 1.5)).endsWith("leveled needs the least disk with value-bytes 100 and 1kB.");
+        .endsWith("Least mean disk use: leveled with value-bytes 100; bitcask with value-bytes 10,000.");
+    assertThat(sentences(1.1, 1.1, 1.5))
+        .endsWith("leveled needs the least disk on average with value-bytes 100 and 1kB.");
   }
 
   @Test
@@ -161,7 +163,7 @@ class SweepFindingsTest {
             ? ChangedRuns.steadySpace(cell, 3.3, 1.5, 7)
             : cell);
 
-    assertThat(sentences(run).getFirst()).contains("appears to lower and then raise disk use for leveled");
+    assertThat(sentences(run).getFirst()).contains("appears to lower and then raise mean disk use for leveled");
   }
 
   @Test
