@@ -46,7 +46,7 @@ final class BlindUpdates {
   }
 
   private static String sentence(String outcome) {
-    return "Updates read first, as in YCSB. With blind updates, as in run --workload, " + outcome
+    return "Updates read first, as in YCSB. With blind updates, " + outcome
         + ": add --set " + TailCommand.UPDATE + "=" + BLIND;
   }
 }

@@ -327,6 +327,7 @@ public final class PlanText {
     String mix = StudyPlan.ownPhase(configuration).map(StudyPlan.OwnPhase::operations)
         .orElse(spec.name() + (WorkloadWords.isModified(configuration) ? ", modified: " : ": ") + mix(spec.mix()));
     return spec.replay() != null ? mix : mix + absent + "; " + WorkloadWords.keys(spec.requests())
+        + (spec.mix().update() == 0 || spec.isUpdateReading() ? "" : "; blind updates")
         + (spec.ttlMillis() == 0 ? "" : "; TTL " + spec.ttlMillis() / 1_000 + " s");
   }
 

@@ -26,7 +26,7 @@ class AdviseWorkloadTest {
     String reading = output(0, question);
     String blind = output(0, question + BLIND);
 
-    assertThat(reading).contains("Updates read first, as in YCSB. With blind updates, as in run --workload, the advice "
+    assertThat(reading).contains("Updates read first, as in YCSB. With blind updates, the advice "
         + "would be " + advice(blind).group(1) + ": add" + BLIND);
     assertThat(advice(reading).group(2)).as("as in the manual").isEqualTo("12");
     assertThat(advice(blind).group(2)).as("as in the manual").isEqualTo("8");
@@ -39,8 +39,8 @@ class AdviseWorkloadTest {
 
   @Test
   void oneNodeGetsTheShareOfGetsThatBlindUpdatesWouldLeave() {
-    assertThat(output(0, NODE + "a")).contains("Updates read first, as in YCSB. With blind updates, as in run "
-        + "--workload, 50 % of the operations would read instead of 100 %: add" + BLIND);
+    assertThat(output(0, NODE + "a")).contains("Updates read first, as in YCSB. With blind updates, "
+        + "50 % of the operations would read instead of 100 %: add" + BLIND);
   }
 
   @Test

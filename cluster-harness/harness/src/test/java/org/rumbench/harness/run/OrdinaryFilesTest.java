@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.ProcessMeter;
@@ -54,10 +56,33 @@ class OrdinaryFilesTest {
   @Test
   void theWorkloadThatAFileAsksForIsPlanned() throws IOException {
     assertThat(planOf(WORKLOAD)).contains(
-        "workload: mine.properties: 70 % read, 30 % update; uniform keys",
+        "workload: mine.properties: 70 % read, 30 % update; uniform keys; blind updates",
         "records: 2,000 loaded, 4 fields of 50 bytes each; 446 kB with keys")
         .noneMatch(line -> line.startsWith("notice") && !line.contains("fills too seldom"));
     assertThat(planOf("recordcount=100\nworkload=core\n")).anyMatch(line -> line.contains("95 % read, 5 % update"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "writeallfields=false, ,                                    false",
+    "WriteAllFields=False, ,                                    false",
+    "writeallfields=true,  ,                                    true",
+    "fieldcount=10,        ,                                    true",
+    "writeallfields=false, workload.update=whole-record,        true",
+    "writeallfields=false, workload.ycsb.writeallfields=true,   true",
+    "writeallfields=true,  workload.ycsb.writeallfields=false,  false",
+    "fieldcount=10,        workload.ycsb.writeallfields=false,  false"})
+  void writeAllFieldsOutranksTheBlindUpdatesOfAnExperiment(String property, @Nullable String set, boolean isBlind)
+      throws IOException {
+    Map<String, String> given = new TreeMap<>(Map.of("workload.spec", write("recordcount=2000\n" + property)));
+    if (set != null) {
+      given.put(set.split("=", -1)[0], set.split("=", -1)[1]);
+    }
+    List<String> plan = planWith("workload.update: whole-record, floor: false", given);
+
+    assertThat(PlanText.outline(plan)).filteredOn(line -> line.startsWith("workload: ")).singleElement()
+        .matches(line -> line.endsWith("; blind updates") == isBlind);
+    assertThat(plan).anyMatch(line -> line.startsWith(isBlind ? "updates: blind" : "updates: each reads its record"));
   }
 
   /// The same properties in other bytes, line ends and letter case read the same.
@@ -104,7 +129,7 @@ class OrdinaryFilesTest {
   void theWorkloadAskedForIsTheOnePlanned() throws IOException {
     String own = "workload: {ycsb: {updateproportion: 1, fieldLength: 4096}}, floor: false";
     assertThat(planWith(own, Map.of("workload.spec", write(WORKLOAD))))
-        .contains("workload: mine.properties: 70 % read, 30 % update; uniform keys")
+        .contains("workload: mine.properties: 70 % read, 30 % update; uniform keys; blind updates")
         .anyMatch(line -> line.startsWith("records: 2,000 loaded, 4 fields of 50 bytes"));
     assertThat(planWith(own, Map.of("workload.ycsb.FieldLength", "10")))
         .anyMatch(line -> line.startsWith("records: 100,000 loaded, 10 fields of 10 bytes"));
@@ -170,7 +195,7 @@ class OrdinaryFilesTest {
             + "maxexecutiontime, run.operations for operationcount, run.rate for target");
     assertThat(planOf(WORKLOAD + "exportfile=C:\\users\\anna\\ycsb.txt\n")).endsWith("notice: exportfile has no effect here");
     assertThat(planOf("exportfile=C:\\temp\\\n" + WORKLOAD)).as("the next line is a property of its own")
-        .contains("workload: mine.properties: 70 % read, 30 % update; uniform keys");
+        .contains("workload: mine.properties: 70 % read, 30 % update; uniform keys; blind updates");
     assertThat(planOf(WORKLOAD + "keylength=16\nfield_len_dist=uniform\ncompressibility=0.5\n"))
         .endsWith("notice: compressibility, field_len_dist, keylength have no effect here; use --compression for "
             + "compressibility, fieldlengthdistribution for field_len_dist, --key-bytes for keylength");

@@ -278,6 +278,7 @@ public record AnswerTable(
     if (metrics.stream().anyMatch(metric -> !metric.isTimed() && Intervals.METRICS.contains(metric))) {
       Footprint.scope(run).ifPresent(notes::add);
     }
+    WorkloadNotes.blindUpdates(run).ifPresent(notes::add);
     return List.copyOf(notes);
   }
 

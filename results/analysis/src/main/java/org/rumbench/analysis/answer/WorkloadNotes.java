@@ -3,15 +3,18 @@ package org.rumbench.analysis.answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.recorded.RecordedPlan;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
+import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
-/// The conditions below a [WorkloadTable].
+/// The conditions below a [WorkloadTable], and that on updates below any table.
 final class WorkloadNotes {
   private WorkloadNotes() {}
 
@@ -31,8 +34,8 @@ final class WorkloadNotes {
     if (metrics.stream().anyMatch(Metric::isTimed) && cells.stream().anyMatch(WorkloadTable::isLoadAlone)) {
       notes.add("The load's throughput omits the compactions that it leaves pending.");
     }
-    general.stream().filter(note -> !List.of(AnswerTable.MODELLED, AnswerTable.NEEDS_REPEATS).contains(note))
-        .forEach(notes::add);
+    List<String> replaced = List.of(AnswerTable.MODELLED, AnswerTable.NEEDS_REPEATS, blindUpdates(run).orElse(""));
+    general.stream().filter(note -> !replaced.contains(note)).forEach(notes::add);
     notes.add(departures(cells));
     notes.add(Headlines.hasBinding(CellSummary.of(run), metrics) ? Headlines.BINDING : "");
     return notes.stream().filter(note -> !note.isEmpty()).toList();
@@ -53,11 +56,35 @@ final class WorkloadNotes {
         + store + ".";
   }
 
+  /// Empty without blind updates. The puts of a trace have no other meaning.
+  static Optional<String> blindUpdates(RunRecord run) {
+    boolean isBlind =
+        RecordedPlan.facts(run).traces().isEmpty() && run.cells().stream().anyMatch(WorkloadNotes::hasBlindUpdates);
+    return Optional.of("Results are for blind updates" + extent(run.cells()) + ".").filter(_ -> isBlind);
+  }
+
+  private static String extent(List<Cell> cells) {
+    return cells.stream().filter(WorkloadNotes::hasUpdates).allMatch(WorkloadNotes::hasBlindUpdates)
+        ? ""
+        : " at some points";
+  }
+
+  private static boolean hasBlindUpdates(Cell cell) {
+    return hasUpdates(cell) && cell.workload().updateMode().equals("whole-record");
+  }
+
+  /// The overwrites that age a store are not the workload's.
+  private static boolean hasUpdates(Cell cell) {
+    return !AgedStore.isAgeing(cell) && cell.phases().stream().filter(Phase::isMeasured)
+        .flatMap(phase -> phase.operations().stream())
+        .anyMatch(count -> count.operation().equals("UPDATE") && count.ok() > 0);
+  }
+
   /// Where the run is not what YCSB's own client would do.
   private static String departures(List<Cell> cells) {
     List<String> clauses = new ArrayList<>();
-    if (cells.stream().allMatch(cell -> cell.workload().updateMode().equals("whole-record"))) {
-      clauses.add("an update writes the whole record without reading it");
+    if (cells.stream().anyMatch(WorkloadNotes::hasBlindUpdates)) {
+      clauses.add("blind updates write the whole record without reading it" + extent(cells));
     }
     if (cells.stream().anyMatch(AgedStore::isAged)) {
       clauses.add("each store is first aged by overwrites");

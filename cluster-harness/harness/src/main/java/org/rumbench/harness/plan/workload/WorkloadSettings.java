@@ -25,6 +25,7 @@ import org.rumbench.harness.plan.Rule;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RequestDistribution;
+import org.rumbench.workload.UpdateMode;
 import org.rumbench.workload.WorkloadSpec;
 import org.rumbench.workload.system.WorkloadFiles;
 
@@ -47,6 +48,8 @@ public final class WorkloadSettings {
   public static final Key<String> ZIPF = Key.text("workload.zipf", "-",
       "draw true Zipf keys with this exponent, from 0 (uniform) to 2; '-': the workload's own distribution");
 
+  private static final String UPDATE = "workload.update";
+  private static final String WRITE_ALL_FIELDS = KeyNames.YCSB_PREFIX + "writeallfields";
   private static final String INSERT_START = KeyNames.YCSB_PREFIX + "insertstart";
   private static final String INSERT_COUNT = KeyNames.YCSB_PREFIX + "insertcount";
   /// They load a part of the records, and hold only with the workload file's own count.
@@ -85,6 +88,7 @@ public final class WorkloadSettings {
         }
       }
       content.put(READ, "whole");
+      updateMode(content).ifPresent(mode -> content.put(UPDATE, mode));
     }
     content.keySet().removeIf(key -> point.isSet(key, above));
     return content;
@@ -97,7 +101,8 @@ public final class WorkloadSettings {
     return WorkloadFiles.read(isBeside ? beside.toString() : spec);
   }
 
-  /// Adds what YCSB's names and a Zipf exponent mean for the record count and the distribution, unless those are set.
+  /// Adds what YCSB's names and a Zipf exponent mean for the record count, the distribution and the updates, unless
+  /// those are set.
   public static Map<String, String> withSynonyms(Map<String, String> texts) {
     Map<String, String> all = new TreeMap<>(texts);
     String count = texts.get(RECORD_COUNT);
@@ -110,7 +115,15 @@ public final class WorkloadSettings {
     if (!texts.getOrDefault(ZIPF.name(), ZIPF.defaultText()).equals(ZIPF.defaultText())) {
       all.putIfAbsent(DISTRIBUTION, RequestDistribution.ZIPFIAN_EXACT.settingName());
     }
+    updateMode(texts).ifPresent(mode -> all.putIfAbsent(UPDATE, mode));
     return all;
+  }
+
+  /// What `writeallfields` asks for. The parser refuses its other values.
+  private static Optional<String> updateMode(Map<String, String> texts) {
+    return Optional.ofNullable(texts.get(WRITE_ALL_FIELDS))
+        .map(text -> Boolean.parseBoolean(text.strip()) ? UpdateMode.WHOLE_RECORD : UpdateMode.READ_MODIFY_WRITE)
+        .map(UpdateMode::settingName);
   }
 
   /// The operation whose proportion a key sets, if any.
@@ -151,7 +164,7 @@ public final class WorkloadSettings {
   private static Map<String, String> parserSettings(Configuration settings) {
     Map<String, String> texts = new TreeMap<>();
     settings.under(KeyNames.YCSB_PREFIX).forEach((key, text) -> texts.put(KeyNames.YCSB_PREFIX + key, text));
-    for (String key : List.of(RECORDS, DISTRIBUTION, "workload.update", "workload.valueCompressibility",
+    for (String key : List.of(RECORDS, DISTRIBUTION, UPDATE, "workload.valueCompressibility",
         "workload.keyBytes", "workload.absentShare")) {
       texts.put(key, settings.text(key));
     }
