@@ -73,7 +73,8 @@ final class PeakSpace {
 
   private static Stream<PairVerdict> bothWays(List<PairVerdict> pairs) {
     return pairs.stream().filter(pair -> pair.metric().equals(ENGINE_SPACE_MEAN))
-        .flatMap(pair -> Stream.of(pair, PairVerdict.of(ENGINE_SPACE_MEAN, pair.reference(), pair.subject())));
+        .flatMap(pair -> Stream.of(pair,
+            PairVerdict.of(ENGINE_SPACE_MEAN, /* subject= */ pair.reference(), /* reference= */ pair.subject())));
   }
 
   private static String value(CellSummary summary) {
