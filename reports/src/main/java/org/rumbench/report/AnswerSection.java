@@ -132,6 +132,7 @@ final class AnswerSection {
     return new Parts(first, Page.section("pairs", "Pairs", false, figure(view, ratios) + RatioCards.verdicts(view))
         + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? "" : figure(view, others)
             + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale. "
+                + (isScoreboard(others) ? "A grid omits the rows that have no value, or repeat another. " : "")
                 + Warning.line(new RunWarnings(view.run(), rest).ofMarks()))));
   }
 
@@ -142,7 +143,12 @@ final class AnswerSection {
   }
 
   private static String html(RunAnswer answer, ValueTable table) {
-    return sentences(answer) + new TableFigure(table).html()
+    return sentences(answer) + table(answer, table);
+  }
+
+  /// A table of workloads above its legend and its warnings.
+  static String table(RunAnswer answer, ValueTable table) {
+    return new TableFigure(table).html()
         + Page.paragraph("note", (table.caption(TableFigure.MARK) + " " + answer.details()).strip())
         + WarningLine.html(answer.warnings());
   }

@@ -45,8 +45,8 @@ final class DepartureSection {
     return table.isEmpty()
         ? ""
         : Page.section("departures", "Options of external engines", false, Page.paragraph("note",
-            "Names, values and defaults are the engine's own, as recorded during the run. Each cell's settings.txt has "
-                + "all options.") + table.unfolded());
+            "Names, values and defaults are the engine's own, as recorded during the run. The raw data have all "
+                + "options of each cell.") + table.unfolded());
   }
 
   /// The value at most points, and below it the others with their points.

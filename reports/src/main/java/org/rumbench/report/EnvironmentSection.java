@@ -1,11 +1,8 @@
 package org.rumbench.report;
 
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +18,8 @@ import org.rumbench.result.Floor;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Provenance;
-import org.rumbench.result.RunStore;
 
-/// What the figures depend on: floor, machine, configuration and raw files.
+/// What the figures depend on: floor, machine and configuration.
 final class EnvironmentSection {
   private EnvironmentSection() {}
 
@@ -122,22 +118,6 @@ final class EnvironmentSection {
         + Page.folded("Settings of the points", points.isEmpty() ? "" : points.unfolded())
         + Page.folded(set.isEmpty() ? "All settings" : "Other settings", others.unfolded())
         + Page.folded("Machine and build", table.unfolded());
-  }
-
-  /// Links to the files next to the page.
-  static String files(View view) {
-    Set<String> names = new LinkedHashSet<>(List.of(RunStore.RECORD_FILE, RunStore.TIMELINE_FILE, RunStore.SUMMARY_FILE,
-        RunStore.PERCENTILES_FILE, RunStore.EVENTS_FILE));
-    List<LatencySummary> latencies = new ArrayList<>(view.run().floor().latencies());
-    view.run().cells().forEach(cell -> cell.phases().forEach(phase -> latencies.addAll(phase.latencies())));
-    latencies.forEach(latency -> names.add(latency.file()));
-    StringBuilder html = new StringBuilder("<ul class=\"files\">");
-    for (String name : names) {
-      html.append("<li><a href=\"./").append(Text.escape(link(name))).append("\">")
-          .append(Text.escape(name)).append("</a></li>");
-    }
-    return "<details class=\"list\"><summary>" + names.size() + " raw files next to this page</summary>" + html
-        + "</ul></details>\n";
   }
 
   private static void rate(Table table, String name, @Nullable Double value, String unit) {

@@ -16,13 +16,13 @@ final class FlameSection {
   private FlameSection() {}
 
   /// Empty when nothing was profiled.
-  static String html(RunRecord run) {
+  static String html(RunRecord run, RawFiles files) {
     StringBuilder html = new StringBuilder();
     for (Cell cell : run.cells()) {
       for (Mark mark : cell.marks().stream().filter(each -> each.kind() == MarkKind.PROFILED).toList()) {
         Matcher page = PAGE.matcher(mark.reason());
         html.append("<li>").append(page.find()
-            ? "<a href=\"./" + Text.escape(page.group()) + "\">" + Text.escape(cell.id()) + "</a>"
+            ? files.link(page.group(), cell.id()).orElse(Text.escape(cell.id() + ": its flame graph is missing"))
             : Text.escape(cell.id() + ": " + mark.reason())).append("</li>\n");
       }
     }

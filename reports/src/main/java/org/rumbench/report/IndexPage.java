@@ -45,16 +45,20 @@ public final class IndexPage {
   public static String site(SequencedMap<String, RunRecord> runs, Map<String, List<StudyView>> studies) {
     StringBuilder sections = new StringBuilder();
     runs.forEach((directory, run) -> sections.append(
-        section(run, studies.getOrDefault(directory, List.of()), reportAndData("./", directory), "")));
+        section(run, studies.getOrDefault(directory, List.of()), reportAndData(directory), "")));
     return page("Results", "", sections);
   }
 
-  /// The links to a run of a site; `root` leads to the site's root.
-  static String reportAndData(String root, String directory) {
+  /// The address of a run's report; `root` leads to the directory that holds the runs.
+  static String report(String root, String directory) {
+    return root + EnvironmentSection.link(directory) + "/" + RunStore.REPORT_FILE;
+  }
+
+  private static String reportAndData(String directory) {
     String name = Text.escape(EnvironmentSection.link(directory));
     String archive = name.replace('/', '-') + RunArchive.SUFFIX;
-    return "<a href=\"" + root + name + "/" + RunStore.REPORT_FILE + "\">Full report</a> · "
-        + "<a href=\"" + root + name + "/" + archive + "\">Raw data</a>";
+    return "<a href=\"" + Text.escape(report("./", directory)) + "\">Full report</a> · "
+        + "<a href=\"./" + name + "/" + archive + "\">Raw data</a>";
   }
 
   private static String page(String title, String lead, CharSequence sections) {
@@ -80,8 +84,7 @@ public final class IndexPage {
   }
 
   private static String link(String directory, RunRecord run) {
-    return "<a href=\"./" + Text.escape(EnvironmentSection.link(directory)) + "/" + RunStore.REPORT_FILE + "\">"
-        + Text.escape(run.id()) + "</a>";
+    return "<a href=\"" + Text.escape(report("./", directory)) + "\">" + Text.escape(run.id()) + "</a>";
   }
 
   private static String against(EarlierRun earlier) {

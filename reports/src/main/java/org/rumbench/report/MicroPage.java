@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ import org.rumbench.report.draw.Palette;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.Provenance;
+import org.rumbench.result.RunFiles;
 import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 
@@ -36,9 +38,14 @@ public final class MicroPage {
     this.run = run;
   }
 
-  /// Renders a run.
+  /// Renders a run, for a page beside the flame graphs that were just drawn.
   public static String render(MicroRun run) {
-    return new MicroPage(run).html();
+    return render(run, new RunFiles("", _ -> true, Optional.empty(), false));
+  }
+
+  /// The same for a page that reaches these files.
+  public static String render(MicroRun run, RunFiles files) {
+    return new MicroPage(run).html(new RawFiles(files));
   }
 
   /// Each chart as SVG, with its values as CSV and its caption as text, by file name.
@@ -52,7 +59,7 @@ public final class MicroPage {
     return files;
   }
 
-  private String html() {
+  private String html(RawFiles files) {
     MicroAnswer answer = new MicroAnswer(run);
     StringBuilder body = new StringBuilder("<header>\n");
     body.append(Page.paragraph("brand", "Rumbench · " + run.id() + " · " + Text.moment(run.provenance().startTime())));
@@ -65,7 +72,7 @@ public final class MicroPage {
     body.append("</section>\n");
     body.append(Page.section("charts", "Side by side", charts() + Page.paragraph("note", WHISKERS)));
     body.append(list("Without a score", run.failures(), Text::escape));
-    body.append(list("Flame graphs", run.recordings(), MicroPage::link));
+    body.append(list("Flame graphs", run.recordings(), file -> files.link(file, file).orElse("missing")));
     body.append(list("Without a flame graph", run.undrawn(), Text::escape));
     body.append(Page.section("scores", "Scores", scores(answer)));
     body.append(Page.section("environment", "Set-up", setUp()));
@@ -138,9 +145,5 @@ public final class MicroPage {
         : Page.section(title.replace(' ', '-').toLowerCase(Locale.ROOT), title,
             entries.stream().map(each -> "<li>" + html.apply(each))
                 .collect(Collectors.joining("\n", "<ul>\n", "\n</ul>\n")));
-  }
-
-  private static String link(String file) {
-    return "<a href=\"./" + Text.escape(file) + "\">" + Text.escape(file) + "</a>";
   }
 }

@@ -33,7 +33,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
-import org.rumbench.result.RunArchive;
+import org.rumbench.result.RunFiles;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
 import org.rumbench.result.TimelineRow;
@@ -41,15 +41,12 @@ import org.rumbench.result.VariantCells;
 
 /// The page of one run: self-contained, readable without a network, a pure function of what was stored.
 public final class ReportPage {
-  private static final String SUMMARY_NOTE =
-      Page.paragraph("note", "This is a summary of the run, without its histograms and event files.");
-
   /// Begins a line of a plan that says what was assumed or ignored.
   private static final String NOTICE = "notice";
 
   /// What a page gets from beside the record: the tails over time, finished HTML, and a quickstart's simulation.
   private record Extras(
-      Map<String, SortedMap<Double, Double>> tails, String departures, String files, String siteLinks,
+      Map<String, SortedMap<Double, Double>> tails, String departures, RawFiles files, String siteLinks,
       Optional<TailSimulation> simulation) {}
 
   private ReportPage() {}
@@ -59,22 +56,26 @@ public final class ReportPage {
     return render(run, List.of());
   }
 
-  /// Renders a stored run with a section for each study.
+  /// Renders a stored run with a section for each study, for a page in the run's directory.
   public static String render(StoredRun run, List<StudyView> studies) throws IOException {
-    View view = View.of(run.record(), run.timeline(), histograms(run));
-    String files = RunArchive.isSummary(run.directory()) ? SUMMARY_NOTE : EnvironmentSection.files(view);
-    return render(run.record(), view, studies,
-        new Extras(TailOverTime.of(run), DepartureSection.html(run), files, "", TailSimulation.of(run)));
+    return render(run, studies, RunFiles.of(run.directory(), run.directory()));
+  }
+
+  /// The same for a page in another directory, whose links lead to the run's.
+  public static String render(StoredRun run, List<StudyView> studies, RunFiles files) throws IOException {
+    return render(run, studies, new RawFiles(files), "");
   }
 
   /// The same for a page of a site, which has its raw data in one archive beside it.
-  public static String renderBeside(String archive, StoredRun run, List<StudyView> studies, SiteNavigation site)
+  public static String renderBeside(RunFiles files, StoredRun run, List<StudyView> studies, SiteNavigation site)
       throws IOException {
-    String link = EnvironmentSection.link(archive);
-    String files = "<p>Raw data: <a href=\"./" + Text.escape(link) + "\">" + Text.escape(archive) + "</a></p>\n"
-        + (RunArchive.isSummary(run.directory()) ? SUMMARY_NOTE : "");
-    return render(run.record(), View.of(run.record(), run.timeline(), histograms(run), link), studies,
-        new Extras(TailOverTime.of(run), DepartureSection.html(run), files, site.html(), TailSimulation.of(run)));
+    return render(run, studies, new RawFiles(files), site.html());
+  }
+
+  private static String render(StoredRun run, List<StudyView> studies, RawFiles files, String siteLinks)
+      throws IOException {
+    return render(run.record(), View.of(run.record(), run.timeline(), histograms(run), files.timeline()), studies,
+        new Extras(TailOverTime.of(run), DepartureSection.html(run), files, siteLinks, TailSimulation.of(run)));
   }
 
   private static Map<String, Histogram> histograms(StoredRun run) throws IOException {
@@ -102,8 +103,7 @@ public final class ReportPage {
   /// @param histograms histograms by the file name that latency summaries give; missing ones are left out of curves
   public static String render(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
     View view = View.of(run, timeline, histograms);
-    return render(
-        run, view, List.of(), new Extras(Map.of(), "", EnvironmentSection.files(view), "", Optional.empty()));
+    return render(run, view, List.of(), new Extras(Map.of(), "", RawFiles.NONE, "", Optional.empty()));
   }
 
   /// Draws every figure of a stored run as an SVG file of its own, by file name in the order of the page.
@@ -141,8 +141,8 @@ public final class ReportPage {
 
   private static Figures drawn(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
-    String ignored =
-        render(run.record(), view, studies, new Extras(TailOverTime.of(run), "", "", "", TailSimulation.of(run)));
+    String ignored = render(
+        run.record(), view, studies, new Extras(TailOverTime.of(run), "", RawFiles.NONE, "", TailSimulation.of(run)));
     return view.figures();
   }
 
@@ -183,7 +183,7 @@ public final class ReportPage {
       body.append(Page.section("sweep", "Sweep", false, SweepSection.html(view)
           + (view.points().size() > 1 ? TradeSection.html(view) : "")));
     }
-    body.append(FlameSection.html(run));
+    body.append(FlameSection.html(run, extras.files));
     body.append(Page.section("outcomes", "Errors", false, PhaseTables.errors(view)));
     body.append(Page.section("floor", "No-op engine", false, showsTimings ? EnvironmentSection.floor(view) : ""));
     boolean hasNotice = Objects.requireNonNullElse(run.experiment().plan(), List.<String>of()).stream()
@@ -192,7 +192,7 @@ public final class ReportPage {
     boolean isSetUpShort =
         view.points().size() <= 1 && run.provenance().configuration().getOrDefault("points", "").isBlank();
     body.append(extras.departures).append(Page.section("environment", "Set-up", hasNotice && isSetUpShort,
-        reading(run) + EnvironmentSection.environment(view) + extras.files));
+        reading(run) + EnvironmentSection.environment(view) + extras.files.html(run)));
     body.append(Page.section("method", "Method", false, method()));
     return Page.html("Rumbench: " + run.experiment().name() + " on " + run.provenance().host(),
         extras.siteLinks + Page.navigation(body.toString()) + "<main>\n" + body + "</main>\n");
@@ -204,7 +204,7 @@ public final class ReportPage {
             "Curves come from merged histograms of the complete repeats and end at the last percentile with ten "
                 + "samples beyond it; the data table has the maximum. " + PairedFinding.droppedRounds(view.run())))
         + Page.section("time", "Over time", view.points().size() == 1, new TimeOverlay(view, extras.tails).html()
-            + Page.folded("Flushes and compactions of each design", TimeSection.html(view)));
+            + Page.folded("Flushes and compactions of each design", TimeSection.html(view, extras.files)));
   }
 
   private static String amplification(View view) {
@@ -363,6 +363,6 @@ public final class ReportPage {
         + "are excluded, as are the latencies of overloaded phases.")
         + Page.paragraph("", "Written bytes are counted by purpose in the storage layer, accepted bytes at the engine "
             + "interface and at the client. An external cluster reports its own counters. rumbench verify checks the "
-            + "sums by purpose, node and second. The raw files are in the directory of this page.");
+            + "sums by purpose, node and second.");
   }
 }

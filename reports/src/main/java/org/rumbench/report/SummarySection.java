@@ -71,7 +71,7 @@ final class SummarySection {
     Table table = new Table("Read amplification per scan, on all replicas", List.of("design", "file reads", "bytes"));
     view.summaries().stream().filter(summary -> summary.estimate(Metric.SCAN_FILE_READS).isPresent())
         .forEach(summary -> table.rowOf(rowName(summary, metrics), values(summary, metrics)));
-    List<String> uncounted = view.summaries().stream().filter(summary -> !FileReads.countScans(summary.shown()))
+    List<String> uncounted = view.summaries().stream().filter(summary -> FileReads.omitScans(summary.shown()))
         .map(CellSummary::design).distinct().toList();
     String note = uncounted.isEmpty() ? ""
         : Page.paragraph("note", "No reads of scans were counted by " + String.join(", ", uncounted) + ".");

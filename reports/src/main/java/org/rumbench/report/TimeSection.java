@@ -8,14 +8,12 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.DroppedRounds;
 import org.rumbench.report.draw.Figures;
-import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.report.draw.TimeChart;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Event;
-import org.rumbench.result.EventSum;
 import org.rumbench.result.Phase;
 import org.rumbench.result.TimelineRow;
 
@@ -31,7 +29,7 @@ final class TimeSection {
 
   private TimeSection() {}
 
-  static String html(View view) {
+  static String html(View view, RawFiles files) {
     List<TimelineRow> wholes = new ArrayList<>();
     List<Event> events = new ArrayList<>();
     for (CellSummary summary : timed(view.summaries())) {
@@ -42,7 +40,15 @@ final class TimeSection {
     Choice choice = new Choice("time", "Point");
     view.points().stream().filter(point -> !timed(view.at(point)).isEmpty())
         .forEach(point -> choice.add(view.label(point), html(view, timed(view.at(point)), axes)));
-    return choice.html();
+    return unlisted(view, files) + choice.html();
+  }
+
+  /// Says once why charts lack the lanes of their events.
+  private static String unlisted(View view, RawFiles files) {
+    List<Cell> cells = timed(view.summaries()).stream().map(CellSummary::shown).toList();
+    long count = cells.stream().filter(cell -> cell.eventSums() != null).count();
+    return count == 0 ? "" : "<p class=\"note\">" + (count == cells.size() ? "These" : "Some of these")
+        + " charts omit the events, such as flushes and compactions. " + files.whereEventsAre() + "</p>\n";
   }
 
   private static List<CellSummary> timed(List<CellSummary> summaries) {
@@ -70,18 +76,14 @@ final class TimeSection {
       List<Figures.Key> legend = WarningLegend.append(keys,
           List.of(WarningLegend.shownRepeat(summary)), WarningLegend.timedMetrics(view));
       html.append(view.figures().half(
-          summary.name() + ", repeat " + cell.repeat() + ". Throughput, latency and background work over time",
+          summary.name() + ", repeat " + cell.repeat() + ". Throughput"
+              + (cell.events().isEmpty() ? " and latency" : ", latency and background work") + " over time",
           Svg.design(view.style(summary.design())), legend, chart, view.isLarge() ? null : table(rows, cell)));
     }
     html.append("</div>\n");
     for (CellSummary summary : summaries) {
       Cell cell = summary.shown();
       html.append(CompactionTable.html(summary.name() + ", repeat " + cell.repeat(), cell.eventTotals()));
-      if (cell.eventSums() != null) {
-        html.append(Page.paragraph("note", summary.name() + " has "
-            + Text.count(cell.eventTotals().stream().mapToLong(EventSum::count).sum())
-            + " events, too many to draw; events.csv lists them."));
-      }
     }
     return html.toString();
   }

@@ -30,20 +30,20 @@ final class ManualPageTest {
   }
 
   @Test
-  void aSectionEndsWithTheReportsOfItsRuns() {
-    String html = body("""
-        ## First
-        `published/tour`, `published/tour` and `published/absent`
+  void theNameOfARunLinksToItsReport() {
+    String html = body("`published/tour`, `published/absent` and [the *`published/rebuild`*](metrics.md)<!-- a -->.");
 
-        It is 6.7<!-- a comment -->.
-        ## Second
-        `published/rebuild`
-        Last.
-        """);
-    assertThat(html).containsSubsequence("<h2 id=\"first\">", "<p>It is 6.7.</p>", "../tour/report.html",
-        "<h2 id=\"second\">", "Last.", "../rebuild/report.html");
-    assertThat(matches("href=\"([^\"]*)", html)).containsExactly(
-        "../tour/report.html", "../tour/tour.zip", "../rebuild/report.html", "../rebuild/rebuild.zip");
+    assertThat(html).contains("<a href=\"../tour/report.html\"><code>published/tour</code></a>", "</a>.</p>");
+    assertThat(matches("href=\"([^\"]*)", html)).containsExactly("../tour/report.html", "metrics.html");
+  }
+
+  @Test
+  void aLongPageListsItsSectionsBelowItsTitle() {
+    String markdown = "# Title\nIntro.\n## A & `b`\n### Part\n## [Same](metrics.md)\n## Same\n";
+
+    assertThat(body(markdown)).doesNotContain("<nav");
+    assertThat(body(markdown + "word ".repeat(1_000))).doesNotContain("#part").containsSubsequence("</h1>",
+        "\"#a--b\">A &amp; b</a>", "\"#same\">Same</a>", "\"#same-1\">Same</a>", "Intro.", "id=\"a--b\"", "id=\"same-1\"");
   }
 
   @Test

@@ -7,8 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.rumbench.analysis.csv.DetailCsv;
 import org.rumbench.analysis.csv.SummaryCsv;
 import org.rumbench.report.ReportPage;
@@ -28,19 +26,17 @@ public final class Reports {
 
   private static void write(StoredRun stored, Path directory, boolean hasPage) throws IOException {
     StoredRun run = Studies.complete(stored);
-    Map<String, String> texts = new TreeMap<>(Map.of(RunStore.SUMMARY_FILE, SummaryCsv.of(run.record())));
-    if (hasPage) {
-      texts.put(RunStore.REPORT_FILE, ReportPage.render(run, Studies.views(run)));
-    }
+    Files.writeString(directory.resolve(RunStore.SUMMARY_FILE), SummaryCsv.of(run.record()));
     if (run.hasHistograms()) {
-      texts.put(RunStore.PERCENTILES_FILE, DetailCsv.percentiles(run));
+      Files.writeString(directory.resolve(RunStore.PERCENTILES_FILE), DetailCsv.percentiles(run));
     }
     // A summary has neither histograms nor files of events.
     if (run.hasHistograms() || run.record().cells().stream().allMatch(cell -> cell.eventSums() == null)) {
       writeEvents(run, directory);
     }
-    for (Map.Entry<String, String> file : texts.entrySet()) {
-      Files.writeString(directory.resolve(file.getKey()), file.getValue());
+    // The page comes last, because it links only the files that exist.
+    if (hasPage) {
+      Files.writeString(directory.resolve(RunStore.REPORT_FILE), ReportPage.render(run, Studies.views(run)));
     }
   }
 

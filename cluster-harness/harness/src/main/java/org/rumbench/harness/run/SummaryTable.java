@@ -135,7 +135,7 @@ public final class SummaryTable {
     columns.stream().filter(column -> !column.meaning.isEmpty())
         .forEach(column -> notes.add(column.name + ": " + column.meaning));
     if (metrics.contains(Metric.SCAN_FILE_READS)) {
-      summaries.stream().filter(summary -> !FileReads.countScans(summary.shown()))
+      summaries.stream().filter(summary -> FileReads.omitScans(summary.shown()))
           .forEach(summary -> notes.add(summary.design() + " counted no reads of its scans"));
     }
     add(List.of("cell"), columns.stream().map(column -> column.name + " "));

@@ -20,8 +20,20 @@ final class SiteLinks {
     try (Stream<Path> files = Files.walk(site)) {
       for (Path page : files.filter(file -> file.toString().endsWith(".html")).toList()) {
         assertLinksResolve(site, page);
+        if (page.endsWith("report.html")) {
+          assertHasTheFilesThatItNames(page);
+        }
       }
     }
+  }
+
+  /// Every link of a report leads to a file, and it names no file of a run without linking to it.
+  static void assertHasTheFilesThatItNames(Path page) throws IOException {
+    String html = Files.readString(page).replaceAll("(?s)<(script|style)>.*?</\\1>", "");
+    List<Path> files = matches("<a href=\"(?!#)([^\"]+)", html).stream().map(page::resolveSibling).toList();
+    assertThat(files).as("%s", page).isNotEmpty().allSatisfy(file -> assertThat(file).isRegularFile());
+    String text = html.replaceAll("<a .*?</a>|<[^>]*>", " ");
+    assertThat(matches("(\\w+\\.(csv|json|jsonl|hlog|txt|zip))\\b", text)).as("%s", page).isEmpty();
   }
 
   private static void assertLinksResolve(Path site, Path page) throws IOException {

@@ -51,6 +51,14 @@ class WorkloadTableTest {
   }
 
   @Test
+  void theReportExplainsAMissingRowAndDeniesNoValueThatItShows() throws IOException {
+    StoredRun run = load(SUITE);
+
+    assertThat(ReportPage.render(run, Studies.views(run)))
+        .contains("No latency phase ran for A, synced and YCSB F.").doesNotContain("No reads of scans");
+  }
+
+  @Test
   void tailsOfGetsThatMeetFewCompactionsAreTies() throws IOException {
     assertThat(RunText.firstScreen(load(SUITE))).containsPattern("  YCSB D at 12,753 op/s .* \\[3.24] / ")
         .as("without writes, and for scans").containsPattern("  YCSB C at 6,375 op/s .*  1.65 / ")

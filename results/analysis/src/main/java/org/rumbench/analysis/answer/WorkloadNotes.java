@@ -8,6 +8,7 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.recorded.RecordedPlan;
+import org.rumbench.analysis.text.Names;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
@@ -34,11 +35,21 @@ final class WorkloadNotes {
     if (metrics.stream().anyMatch(Metric::isTimed) && cells.stream().anyMatch(WorkloadTable::isLoadAlone)) {
       notes.add("The load's throughput omits the compactions that it leaves pending.");
     }
+    notes.add(metrics.stream().anyMatch(Metric::isLatency) ? withoutLatency(run) : "");
     List<String> replaced = List.of(AnswerTable.MODELLED, AnswerTable.NEEDS_REPEATS, blindUpdates(run).orElse(""));
     general.stream().filter(note -> !replaced.contains(note)).forEach(notes::add);
     notes.add(departures(cells));
     notes.add(Headlines.hasBinding(CellSummary.of(run), metrics) ? Headlines.BINDING : "");
     return notes.stream().filter(note -> !note.isEmpty()).toList();
+  }
+
+  /// Names the workloads that have no row of latencies for lack of that phase.
+  private static String withoutLatency(RunRecord run) {
+    List<String> points = CellSummary.of(run).stream()
+        .filter(each -> each.shown().isComplete() && each.shown().phase(Phase.MAX).isPresent())
+        .filter(each -> each.shown().phase(Phase.RUN).isEmpty())
+        .map(CellSummary::pointName).distinct().toList();
+    return points.isEmpty() ? "" : "No latency phase ran for " + Names.list(points) + ".";
   }
 
   private static String target(RunRecord run, List<Cell> cells) {
