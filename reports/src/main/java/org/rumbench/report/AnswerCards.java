@@ -209,6 +209,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   static String unit(View view, Metric metric) {
     String unit = switch (metric.key()) {
       case "engine-write", "table-write" -> "file bytes per byte written" + perReplica(view);
+      case "cluster-write" -> "file bytes of all replicas per byte written";
+      case "cluster-space", "cluster-space-mean" -> "bytes of all replicas per live byte";
+      case "cluster-file-reads" -> "file reads of all replicas per get";
       case "stale-reads" -> "% of reads";
       case "file-reads" -> "file reads per get";
       case "scan-file-reads" -> "file reads per scan";

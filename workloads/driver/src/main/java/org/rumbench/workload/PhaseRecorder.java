@@ -38,7 +38,6 @@ final class PhaseRecorder {
   long acceptedWrites;
   long acceptedPuts;
   long acceptedKeyBytes;
-  long returnedValues;
   long scannedRows;
   long stallNanos;
   long stalledOperations;

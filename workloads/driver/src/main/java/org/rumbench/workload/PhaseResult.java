@@ -55,7 +55,6 @@ public final class PhaseResult {
   /// @param acceptedWrites     writes that took effect or may have
   /// @param acceptedPuts       those of them that were no deletions
   /// @param acceptedKeyBytes   bytes of the keys of all of them
-  /// @param returnedValues     values that gets returned, those of updates included
   /// @param isStopped          the phase was stopped before its end
   public record Totals(
       long startNanos,
@@ -81,7 +80,6 @@ public final class PhaseResult {
       long acceptedWrites,
       long acceptedPuts,
       long acceptedKeyBytes,
-      long returnedValues,
       boolean isStopped) {
     /// Value bytes of the writes accepted.
     public long acceptedValueBytes() {
@@ -113,7 +111,6 @@ public final class PhaseResult {
           acceptedWrites + other.acceptedWrites,
           acceptedPuts + other.acceptedPuts,
           acceptedKeyBytes + other.acceptedKeyBytes,
-          returnedValues + other.returnedValues,
           isStopped || other.isStopped);
     }
   }

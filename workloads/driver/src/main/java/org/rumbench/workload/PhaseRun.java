@@ -151,7 +151,7 @@ final class PhaseRun {
             answeredInWindow, waited, recorder.acknowledgedBytes,
             recorder.indeterminateBytes, recorder.returnedBytes, recorder.scannedRows, checkedValues, wrongValues,
             recorder.missing, recorder.retries, recorder.stalledOperations, recorder.stallNanos,
-            recorder.acceptedWrites, recorder.acceptedPuts, recorder.acceptedKeyBytes, recorder.returnedValues, isStopped);
+            recorder.acceptedWrites, recorder.acceptedPuts, recorder.acceptedKeyBytes, isStopped);
     return new PhaseResult(phase, totals, recorder, staleness);
   }
 }

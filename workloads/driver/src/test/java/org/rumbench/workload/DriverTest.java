@@ -145,7 +145,8 @@ class DriverTest extends DriverFixture {
 
     assertConsistent(result);
     assertThat(result.count(OperationType.READ, OperationOutcome.OK)).isEqualTo(2_000);
-    assertThat(result.totals().returnedValues()).isBetween(900L, 1_100L);
+    int recordBytes = 16 + target.records.values().iterator().next().length;
+    assertThat(result.totals().returnedBytes() / recordBytes).isBetween(900L, 1_100L);
     assertThat(result.totals().wrongValues()).isZero();
     assertThat(result.totals().missing()).isZero();
 

@@ -14,6 +14,7 @@ import org.rumbench.analysis.answer.AnswerTable.Row;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.verdict.Placing;
 
 /// The [AnswerTable] for the terminal.
@@ -146,7 +147,7 @@ final class AnswerText {
     if (!isBrief) {
       return (RunText.wrap(column.name(), HEADING_WIDTH) + column.unit()).lines().toList();
     }
-    if (column.metric().equals(Metric.FILE_READS) || column.metric().equals(Metric.SCAN_FILE_READS)) {
+    if (column.metric().family() == MetricFamily.GET_READS || column.metric().equals(Metric.SCAN_FILE_READS)) {
       return RunText.wrap(column.unit(), BRIEF_HEADING_WIDTH).lines().toList();
     }
     boolean needsNoUnit = Headlines.impliesUnit(column.metric()) && !column.unit().equals(AnswerTable.MEAN_AND_PEAK);

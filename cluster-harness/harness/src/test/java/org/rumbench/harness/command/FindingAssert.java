@@ -37,6 +37,10 @@ final class FindingAssert {
           .map(Entry::value).containsAll(alone.values().stream().map(each -> each.median(alone.metric())).toList());
       case Finding.Undecided undecided -> check(undecided);
       case Finding.Trend trend -> trend.changes().forEach(this::check);
+      case Finding.Stale stale -> assertThat(entries(Metric.STALE_READS)).map(Entry::value).containsAll(
+          stale.points().stream().flatMap(List::stream).map(each -> each.median(Metric.STALE_READS)).toList());
+      case Finding.CostOfFreshReads cost -> cost.points().forEach(pairs -> assertThat(pairs).allMatch(pair ->
+          pair.isWorse() && pair.subject().median(Metric.STALE_READS) == 0));
       case Finding.Overload overload -> assertThat(overload.overloads().exist()).isTrue();
     }
   }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.ClusterCosts;
 import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Footprint;
 import org.rumbench.analysis.metric.Headlines;
@@ -64,7 +65,8 @@ public record AnswerTable(
   private static final int MAX_COLUMNS = 8;
   private static final Map<Metric, String> UNITS = Map.of(Metric.ENGINE_WRITE, "per client byte",
       Metric.FILE_READS, "file reads per get", Metric.REQUEST_FILE_READS, "per get or scan",
-      Metric.SCAN_FILE_READS, "file reads per scan");
+      Metric.SCAN_FILE_READS, "file reads per scan", Metric.CLUSTER_WRITE, "per client byte",
+      Metric.CLUSTER_SPACE_MEAN, "per live byte", Metric.CLUSTER_FILE_READS, "file reads per client get");
   private static final Entry ABSENT = Entry.alone(Double.NaN, false);
 
   /// A metric with its heading.
@@ -252,6 +254,7 @@ public record AnswerTable(
     if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
       notes.add(Footprint.CACHED);
     }
+    ClusterCosts.note(run, metrics).ifPresent(notes::add);
     if (metrics.contains(Metric.SCAN_FILE_READS)
         && run.cells().stream().anyMatch(cell -> cell.comparable(Layer.CLUSTER).isPresent())) {
       notes.add("File reads per scan are summed over the replicas.");

@@ -68,6 +68,16 @@ public sealed interface Finding {
     }
   }
 
+  /// The points of a sweep that have stale reads, where the others have none.
+  ///
+  /// @param points the designs at each of them, the stalest point first
+  record Stale(List<List<CellSummary>> points) implements Finding {}
+
+  /// What the points without stale reads pay in one metric.
+  ///
+  /// @param points for each that pays, the verdicts of its designs against the stalest point
+  record CostOfFreshReads(Metric metric, List<List<PairVerdict>> points) implements Finding {}
+
   /// The offered rate is not sustained at some points.
   record Overload(Overloads overloads) implements Finding {}
 }

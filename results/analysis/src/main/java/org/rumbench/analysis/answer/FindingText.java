@@ -19,13 +19,16 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.answer.Finding.AgainstBaseline;
 import org.rumbench.analysis.answer.Finding.Alone;
 import org.rumbench.analysis.answer.Finding.Best;
+import org.rumbench.analysis.answer.Finding.CostOfFreshReads;
 import org.rumbench.analysis.answer.Finding.Lead;
 import org.rumbench.analysis.answer.Finding.Overload;
+import org.rumbench.analysis.answer.Finding.Stale;
 import org.rumbench.analysis.answer.Finding.Trend;
 import org.rumbench.analysis.answer.Finding.Undecided;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.PointLabels;
 import org.rumbench.analysis.metric.PreparedMetrics;
 import org.rumbench.analysis.text.Groups;
@@ -60,6 +63,8 @@ final class FindingText {
       case Alone alone -> alone(alone.metric(), alone.values());
       case Undecided undecided -> undecided(undecided);
       case Trend trend -> trends.next(trend);
+      case Stale stale -> capitalized(StaleReads.sentence(stale, this));
+      case CostOfFreshReads cost -> capitalized(StaleReads.sentence(cost, this));
       case Overload overload -> overload.overloads().sentence();
     } + "." + PeakSpace.caveat(finding, rivals)).toList();
   }
@@ -119,7 +124,7 @@ final class FindingText {
   }
 
   /// The larger value over the smaller, with two significant digits; empty if those show no difference.
-  private static Optional<String> ratio(PairVerdict pair) {
+  static Optional<String> ratio(PairVerdict pair) {
     double factor = Math.max(pair.ratio(), 1 / pair.ratio());
     return Optional.of(factor).filter(Double::isFinite).map(each -> new BigDecimal(each, RATIO_DIGITS).doubleValue())
         .filter(each -> each > 1).map(each -> String.format(Locale.ROOT, each < 10 ? "%.1f" : "%,.0f", each));
@@ -193,7 +198,7 @@ final class FindingText {
     return isWhole ? "" : WHERE_COMPARED;
   }
 
-  private static List<CellSummary> sides(List<PairVerdict> pairs) {
+  static List<CellSummary> sides(List<PairVerdict> pairs) {
     return pairs.stream().flatMap(pair -> Stream.of(pair.subject(), pair.reference())).toList();
   }
 
@@ -235,7 +240,7 @@ final class FindingText {
   }
 
   static String unit(Metric metric) {
-    boolean isOfFileReads = metric.equals(Metric.FILE_READS) || metric.equals(Metric.SCAN_FILE_READS);
+    boolean isOfFileReads = metric.family() == MetricFamily.GET_READS || metric.equals(Metric.SCAN_FILE_READS);
     String unit = isOfFileReads ? AnswerTable.column(metric).unit() : metric.unit();
     return unit.matches("×?") ? "" : " " + unit;
   }

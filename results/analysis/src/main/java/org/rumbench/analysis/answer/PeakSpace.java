@@ -67,7 +67,8 @@ final class PeakSpace {
           .flatMap(own -> rivals.verdicts(best.metric(), own).stream());
       case Finding.AgainstBaseline against -> bothWays(against.pairs());
       case Finding.Undecided undecided -> bothWays(undecided.pairs());
-      case Finding.Alone _, Finding.Trend _, Finding.Overload _ -> Stream.empty();
+      case Finding.Alone _, Finding.Trend _, Finding.Stale _, Finding.CostOfFreshReads _, Finding.Overload _ ->
+          Stream.empty();
     };
   }
 

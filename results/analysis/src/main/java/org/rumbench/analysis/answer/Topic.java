@@ -4,6 +4,11 @@ import org.rumbench.analysis.metric.Metric;
 
 /// What a metric is about, in the order in which findings stand, and the words for it.
 enum Topic {
+  CLUSTER_WRITES("the cluster's writes", "Fewest writes", "writes the least", "writes less", "writes %s times as much"),
+  CLUSTER_SPACE("the cluster's disk use", "Least disk use", "needs the least disk", "needs less disk",
+      "needs %s times as much"),
+  CLUSTER_GETS("the cluster's reads per get", "Fewest reads per get", "reads the least per get", "reads less per get",
+      "reads %s times as often"),
   WRITES("writes", "Fewest writes", "writes the least", "writes less", "writes %s times as much"),
   SPACE("mean disk use", "Least mean disk use", "needs the least disk on average", "needs less disk on average",
       "needs %s times as much"),
@@ -41,6 +46,9 @@ enum Topic {
 
   static Topic of(Metric metric) {
     return switch (metric.key()) {
+      case "cluster-write" -> CLUSTER_WRITES;
+      case "cluster-space-mean" -> CLUSTER_SPACE;
+      case "cluster-file-reads" -> CLUSTER_GETS;
       case "engine-write" -> WRITES;
       case "engine-space-mean" -> SPACE;
       case "engine-space" -> FINAL_SPACE;

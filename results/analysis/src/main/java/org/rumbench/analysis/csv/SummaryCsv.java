@@ -19,7 +19,8 @@ import org.rumbench.result.RunRecord;
 /// measured is an empty field. Response times of overloaded cells are included; their mark is in the same row.
 public final class SummaryCsv {
   /// Metrics that are newer than the bounds follow them, because programs may read the file by position.
-  private static final List<Metric> AFTER_BOUNDS = List.of(Metric.SCAN_P50);
+  private static final List<Metric> AFTER_BOUNDS =
+      List.of(Metric.SCAN_P50, Metric.CLUSTER_FILE_READS, Metric.CLUSTER_SPACE_MEAN);
 
   private SummaryCsv() {}
 

@@ -18,6 +18,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.MemoryOverhead;
 import org.rumbench.result.OperationGroup;
 import org.rumbench.result.Phase;
+import org.rumbench.result.Ratio;
 import org.rumbench.result.ReadAmplification;
 import org.rumbench.result.Staleness;
 import org.rumbench.result.StallTotal;
@@ -56,6 +57,12 @@ final class CellValues {
     return judged == 0
         ? OptionalDouble.empty()
         : OptionalDouble.of(100.0 * phases.stream().mapToLong(Staleness::staleReads).sum() / judged);
+  }
+
+  /// How many copies of each live byte a cluster holds; empty for a single engine.
+  static OptionalDouble copies(Cell cell) {
+    return optional(cell.comparable(Layer.CLUSTER).flatMap(cluster -> cell.comparable(Layer.ENGINE)
+        .map(engines -> Ratio.of(engines.space().liveBytes(), cluster.space().liveBytes()))).orElse(null));
   }
 
   static OptionalDouble response(

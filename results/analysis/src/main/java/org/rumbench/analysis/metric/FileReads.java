@@ -5,6 +5,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
@@ -45,6 +46,25 @@ public final class FileReads {
         .mapToDouble(sum -> sum / (double) read.pointReads()).findFirst();
   }
 
+  /// File reads of all replicas per get of the client, over the same window; empty for a single engine.
+  static OptionalDouble perClientGet(Cell cell) {
+    Amplification window = cell.comparable(Layer.CLUSTER).orElse(null);
+    ReadAmplification read = window == null ? null : window.read();
+    if (window == null || read == null) {
+      return OptionalDouble.empty();
+    }
+    // The stored count of an older run lacks the gets that found nothing.
+    long gets = Math.max(read.pointReads(), phases(cell, window).mapToLong(Phase::answeredGets).sum());
+    return sum(cell, window, row -> row.purpose().equals(USER_READ), LedgerRow::readCalls).stream()
+        .filter(_ -> gets > 0).mapToDouble(sum -> sum / (double) gets).findFirst();
+  }
+
+  private static Stream<Phase> phases(Cell cell, Amplification window) {
+    return cell.phases().stream()
+        .filter(phase -> !phase.name().equals(Phase.LOAD))
+        .filter(phase -> window.point().equals(Phase.WARM_UP) == phase.name().equals(Phase.WARM_UP));
+  }
+
   /// File reads per scan of the client, over its cycles or else the same window; empty without any scan, or unless
   /// [#countScans].
   static OptionalDouble perScan(Cell cell) {
@@ -61,9 +81,7 @@ public final class FileReads {
     if (cycles != null && !lackPurpose(cell)) {
       return CellValues.optional(Ratio.of(countInCycles.applyAsLong(cycles), cycles.scans()));
     }
-    long scans = cell.phases().stream()
-        .filter(phase -> !phase.name().equals(Phase.LOAD))
-        .filter(phase -> window.point().equals(Phase.WARM_UP) == phase.name().equals(Phase.WARM_UP))
+    long scans = phases(cell, window)
         .flatMap(phase -> phase.operations().stream())
         .filter(each -> each.operation().equals(SCAN)).mapToLong(OperationCount::successful).sum();
     return sum(cell, window, row -> row.purpose().equals(SCAN), count).stream()

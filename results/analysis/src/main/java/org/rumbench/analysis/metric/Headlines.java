@@ -22,7 +22,8 @@ public final class Headlines {
 
   /// The keys of the metrics whose title names an amplification and nothing else.
   private static final Set<String> AMPLIFICATIONS = Set.of("engine-write", "file-reads", "engine-space",
-      "engine-space-mean", "engine-space-peak", "flash.device-write", "ladder.space", "ladder.disk-load-space");
+      "engine-space-mean", "engine-space-peak", "flash.device-write", "ladder.space", "ladder.disk-load-space",
+      "cluster-write", "cluster-space", "cluster-space-mean");
   private static final Metric THROUGHPUT_OF_RUN = Metric.MAX_THROUGHPUT.in(Phase.RUN);
 
   private Headlines() {}
@@ -81,6 +82,10 @@ public final class Headlines {
     return switch (metric.key()) {
       case "max-throughput", "run.throughput" -> "Throughput";
       case "engine-write" -> "Write amplification";
+      case "cluster-write" -> "Cluster write amplification";
+      case "cluster-space" -> "Final cluster space amplification";
+      case "cluster-space-mean" -> "Cluster space amplification";
+      case "cluster-file-reads" -> "Cluster read amplification";
       case "engine-write-load" -> "Write amplification of the load";
       case "table-write" -> "Write amplification without WAL";
       case "table-read" -> "SSTables per read";

@@ -12,10 +12,13 @@ import org.rumbench.result.SteadyWindow;
 
 /// The 99 % confidence intervals that a single cell gives. `docs/internals/statistics.md` states the rules.
 public final class Intervals {
-  /// The core metrics that can have one, in the order of their bounds in `summary.csv`.
+  /// The core metrics whose bounds are in `summary.csv`, in that order.
   public static final List<Metric> METRICS = List.of(
       Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.ENGINE_SPACE_MEAN, Metric.FILE_READS, Metric.REQUEST_FILE_READS,
       Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99);
+
+  /// These have an interval too: that of the same metric of a replica, scaled.
+  private static final List<Metric> SCALED = List.of(Metric.CLUSTER_SPACE_MEAN, Metric.CLUSTER_FILE_READS);
 
   /// The obstacle of a pair that a longer run may decide.
   public static final String TOO_WIDE = "the interval is too wide to exclude a difference";
@@ -35,7 +38,8 @@ public final class Intervals {
 
   /// Whether the cell has a steady window, and the metric is one that its blocks count.
   public static boolean isOfSteadyWindow(Metric metric, Cell cell) {
-    return METRICS.contains(metric) && cell.steadyWindow().isPresent() && !metric.family().isOfScans(cell);
+    return (METRICS.contains(metric) || SCALED.contains(metric))
+        && cell.steadyWindow().isPresent() && !metric.family().isOfScans(cell);
   }
 
   private static Optional<BlockInterval> stored(Metric metric, Cell cell) {

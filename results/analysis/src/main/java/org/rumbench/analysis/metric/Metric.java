@@ -330,6 +330,15 @@ public final class Metric {
   public static final Metric WRITE_SERVICE_P999 = core("write-service-p999", MetricFamily.SERVICE_TAIL,
       "Update service p99.9", "ms", LOWER, LATENCY, Phase.RUN,
       phase -> CellValues.service(phase, OperationGroup.WRITES, 0.999, LatencySummary::p999Nanos));
+  /// Reads of files on all replicas for a get of the client.
+  public static final Metric CLUSTER_FILE_READS = core("cluster-file-reads", MetricFamily.GET_READS,
+      "Read amplification, cluster: file reads of all replicas per get", "per read", LOWER, COUNT,
+      FileReads::perClientGet);
+  /// Mean space of all replicas over the live bytes of one copy.
+  public static final Metric CLUSTER_SPACE_MEAN = core("cluster-space-mean", MetricFamily.MEAN_SPACE,
+      "Space amplification, cluster, mean", "×", LOWER, COUNT,
+      cell -> ENGINE_SPACE_MEAN.of(cell).stream()
+          .flatMap(space -> CellValues.copies(cell).stream().map(copies -> copies * space)).findFirst());
 
   private static final List<Metric> RATE_DEPENDENT =
       List.of(DEBT, ENGINE_WRITE_BURST, ENGINE_SPACE_PEAK, MEMORY_PEAK, MEMORY_PEAK_PER_NODE);

@@ -13,6 +13,8 @@ import org.rumbench.result.AgedStore;
 import org.rumbench.result.Direction;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.PairedFigure;
+import org.rumbench.result.Phase;
+import org.rumbench.result.Staleness;
 
 /// The least difference between two values of a metric that counts. `docs/internals/statistics.md` has the measured
 /// spread between seeds from which the margins follow.
@@ -34,6 +36,7 @@ public record Margin(double fraction, double negligible) {
   /// In a store with less live data per node, a few compactions decide the counts and the throughput.
   private static final double SMALL_STORE_MIB = 5;
   private static final double MIN_IN_SMALL_STORE = 0.3;
+  private static final long MIN_STALE_READS = 40;
   private static final double NONE = Double.POSITIVE_INFINITY;
 
   /// For a difference that a test has shown.
@@ -81,6 +84,9 @@ public record Margin(double fraction, double negligible) {
   }
 
   private static double ofSimulatedTime(Metric metric, List<CellSummary> pair) {
+    if (metric.equals(Metric.STALE_READS)) {
+      return ofStaleReads(pair);
+    }
     PairedFigure figure = metric.pairedFigure().orElse(null);
     if (figure == null) {
       return ofFamily(metric, pair);
@@ -100,6 +106,17 @@ public record Margin(double fraction, double negligible) {
     boolean mayBeOneEvent = values.getMin() == 0 && metric.spec().direction() != Direction.ZERO
         && !(metric.unit().equals("%") && values.getMax() >= 50);
     return Metric.core().contains(metric) || mayBeOneEvent ? NONE : 2;
+  }
+
+  /// One delayed message makes several reads stale, so a few decide nothing. Two sides without any are equal.
+  private static double ofStaleReads(List<CellSummary> pair) {
+    long most = pair.stream().flatMap(each -> each.measured().stream())
+        .flatMap(cell -> cell.phase(Phase.RUN).map(Phase::staleness).stream())
+        .mapToLong(Staleness::staleReads).max().orElse(0);
+    if (pair.stream().flatMapToDouble(each -> Arrays.stream(each.values(Metric.STALE_READS))).sum() == 0) {
+      return 0;
+    }
+    return most < MIN_STALE_READS ? NONE : 2;
   }
 
   private static double ofTail(double samplesBeyond) {

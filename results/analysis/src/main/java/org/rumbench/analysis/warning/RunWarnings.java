@@ -152,7 +152,9 @@ public final class RunWarnings {
         + list(doubtful.stream().map(CellSummary::design).distinct().toList())
         + ", so a longer phase may show another tail.";
     String topic = isUncertain ? "the rarest stalls" : Warning.LATENCY;
-    return doubtful.stream().filter(_ -> metrics.stream().anyMatch(Metric::isLatency))
+    boolean hasTail =
+        metrics.stream().anyMatch(metric -> metric.isLatency() && metric.family() != MetricFamily.MEDIAN_LATENCY);
+    return doubtful.stream().filter(_ -> hasTail)
         .map(each -> new Warning(Group.TOO_SHORT, topic, remedies.longer(each.shown(), Phase.RUN), detail));
   }
 

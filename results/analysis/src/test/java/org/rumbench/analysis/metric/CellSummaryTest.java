@@ -49,7 +49,7 @@ final class CellSummaryTest {
         Metric.REPLICA_READ_P50, Metric.REPLICA_READ_P99, Metric.REPLICA_READ_P999, Metric.REPLICA_WRITE_P50,
         Metric.REPLICA_WRITE_P99, Metric.REPLICA_WRITE_P999, Metric.REPLICA_SCAN_P50, Metric.REPLICA_SCAN_P99,
         Metric.REPLICA_SCAN_P999, Metric.DRAINED_THROUGHPUT, Metric.SCAN_FILE_READS, Metric.SCAN_FILE_BYTES,
-        Metric.READ_P95, Metric.WRITE_P95, Metric.JIT_CPU, Metric.WRITE_SERVICE_P999);
+        Metric.READ_P95, Metric.WRITE_P95, Metric.JIT_CPU, Metric.WRITE_SERVICE_P999, Metric.CLUSTER_SPACE_MEAN);
   }
 
   /// Goal: what was cut short is no sample. Method: marks on repeats of one design, by repeat.

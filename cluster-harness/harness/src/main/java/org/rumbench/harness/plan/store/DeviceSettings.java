@@ -108,9 +108,11 @@ public final class DeviceSettings {
       decimal("link.latencyMicros", "50", "minimum one-way delay of a simulated link").within(0, 100_000),
       decimal("link.jitterMicros", "50", "mean of the exponential delay added to it").within(0, 100_000),
       decimal("link.slowShare", "0.002",
-          "fraction of message batches that are delayed further, as by a retransmission; with a device 0 unless set")
+          "fraction of message batches that are delayed further, as by a retransmission, which causes stale reads "
+              + "at weak consistency levels; with a device 0 unless set")
           .within(0, 1),
-      decimal("link.slowMillis", "3", "mean of that further delay").within(0, 1000)
+      decimal("link.slowMillis", "3", "mean of that further delay; a longer one causes more stale reads")
+          .within(0, 1000)
           .onlyIf(settings -> settings.doubleOf("link.slowShare") > 0, "link.slowShare is 0"));
 
   public static final List<Key<?>> SETTINGS = Stream.<Key<?>>concat(
