@@ -130,7 +130,7 @@ public final class RemoteCluster implements AutoCloseable {
       }
       return result.apply(Replies.succeeded(done));
     });
-    loop.run(() -> client.submit(operation, ended::complete));
+    client.submitFromOutside(operation, ended::complete);
     return TcpLoop.await(value);
   }
 
