@@ -42,7 +42,8 @@ import org.rumbench.storage.Storage;
 /// One bare engine, called on the threads of its users.
 ///
 /// Reads and scans run concurrently. Writes hold a lock, as an engine demands, also while they stall. They wait for
-/// their fsync outside it, so that one fsync serves all that wait. Versions come from a counter.
+/// their fsync outside it, so that one fsync serves all that wait, and the write that starts one runs it. Versions come
+/// from a counter.
 public final class EngineStore implements Store {
   private static final int USUAL_VALUE_BYTES = 4096;
   /// The time of every read: a store sets no TTL.
@@ -52,13 +53,14 @@ public final class EngineStore implements Store {
   private final StoreSetup setup;
   private final SystemRuntime runtime;
   private final Environment environment;
+  private final WriterLoop loop;
   private final Storage storage;
   private final StorageEngine engine;
   /// Null if the store is only inspected.
   private final @Nullable StoreDirectory directory;
   private final VirtualThreadLimit readers = new VirtualThreadLimit();
-  /// Scans share it and closing excludes them, because a cursor keeps files and the engine's lock beyond the close.
-  private final ReadWriteLock scanning = new ReentrantReadWriteLock();
+  /// Scans and the fsyncs of writers share it. Closing excludes them, because they keep files beyond the engine's close.
+  private final ReadWriteLock usingFiles = new ReentrantReadWriteLock();
   private final ThreadScratch<ReadResult> results =
       new ThreadScratch<>(() -> new ReadResult(new UnsafeBuffer(new byte[USUAL_VALUE_BYTES])));
   /// Guards the fields below.
@@ -86,12 +88,13 @@ public final class EngineStore implements Store {
     }
   }
 
-  private EngineStore(StoreSetup setup, SystemRuntime runtime, Environment environment, Storage storage,
-      @Nullable StoreDirectory directory) {
+  private EngineStore(StoreSetup setup, SystemRuntime runtime, Environment environment, WriterLoop loop,
+      Storage storage, @Nullable StoreDirectory directory) {
     this.directory = directory;
     this.setup = setup;
     this.runtime = runtime;
     this.environment = environment;
+    this.loop = loop;
     this.storage = storage;
     OpenJob opening = setup.factory()
         .open(new EngineContext(environment, storage.sub("engine"), setup.options(), EngineListener.NONE));
@@ -110,9 +113,10 @@ public final class EngineStore implements Store {
     SystemRuntime runtime = SystemRuntime.startWithFlushPool(setup.settings().intOf("cluster.backgroundThreads"));
     Storage storage = null;
     try {
-      Environment environment = runtime.environmentWithOwnLoop("engine", Entropy.of(1));
+      WriterLoop loop = new WriterLoop(runtime.environmentWithOwnLoop("engine", Entropy.of(1)).scheduler()::execute);
+      Environment environment = runtime.environment("engine", loop, Entropy.of(1));
       storage = setup.storage(data, environment);
-      return new EngineStore(setup, runtime, environment, storage, directory);
+      return new EngineStore(setup, runtime, environment, loop, storage, directory);
     } catch (RuntimeException | Error e) {
       try (runtime; Storage _ = storage) {
         throw e;
@@ -200,6 +204,15 @@ public final class EngineStore implements Store {
         return;
       }
       nextSync = new Sync();
+      usingFiles.readLock().lock();
+    }
+    try {
+      // An fsync would block the carrier of a virtual thread.
+      if (!Thread.currentThread().isVirtual()) {
+        loop.help(storage, sync.done);
+      }
+    } finally {
+      usingFiles.readLock().unlock();
     }
     TcpLoop.await(sync.done);
   }
@@ -241,7 +254,7 @@ public final class EngineStore implements Store {
     }
     List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
     readers.enter();
-    scanning.readLock().lock();
+    usingFiles.readLock().lock();
     try (Cursor cursor = engine.scan(new UnsafeBuffer(from), null, IoPurpose.SCAN, NOW_MILLIS, null)) {
       while (entries.size() < limit && cursor.next()) {
         if (cursor.outcome() == ReadOutcome.VALUE) {
@@ -250,7 +263,7 @@ public final class EngineStore implements Store {
         }
       }
     } finally {
-      scanning.readLock().unlock();
+      usingFiles.readLock().unlock();
       readers.leave();
     }
     return entries;
@@ -299,13 +312,13 @@ public final class EngineStore implements Store {
   }
 
   private void closeEngine() {
-    scanning.writeLock().lock();
+    usingFiles.writeLock().lock();
     try (directory; runtime; storage; engine) {
       if (setup.durability() == Durability.NONE) {
         join(engine.flush());
       }
     } finally {
-      scanning.writeLock().unlock();
+      usingFiles.writeLock().unlock();
     }
   }
 }

@@ -4,11 +4,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The few threads of one storage that wait for the device during syncs, so that no event loop has to. They end when
 /// idle.
 final class SyncWorkers {
-  private static final int THREADS = 4;
+  static final int THREADS = 4;
   private static final int IDLE_SECONDS = 10;
 
   private final ThreadPoolExecutor pool = new ThreadPoolExecutor(
@@ -19,11 +20,16 @@ final class SyncWorkers {
       new LinkedBlockingQueue<>(),
       Thread.ofPlatform().daemon().name("storage-sync-", 0).factory());
 
+  private volatile @Nullable Submitted latest;
+
+  private record Submitted(long threadId, Runnable sync) {}
+
   SyncWorkers() {
     pool.allowCoreThreadTimeOut(true);
   }
 
   void execute(Runnable sync) {
+    latest = new Submitted(Thread.currentThread().threadId(), sync);
     try {
       pool.execute(sync);
     } catch (RejectedExecutionException e) {
@@ -31,7 +37,17 @@ final class SyncWorkers {
     }
   }
 
-  /// Waits for every sync submitted so far.
+  /// Runs the latest sync, if this thread has submitted it and no worker has taken it. Another's might be long.
+  boolean runOwn() {
+    Submitted own = latest;
+    if (own == null || own.threadId != Thread.currentThread().threadId() || !pool.remove(own.sync)) {
+      return false;
+    }
+    own.sync.run();
+    return true;
+  }
+
+  /// Waits for every sync that a worker has taken or will take.
   void close() {
     pool.close();
   }
