@@ -9,11 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.method.PlannedCell;
@@ -39,6 +43,19 @@ class CellProcessTest {
 
   @TempDir
   private Path directory;
+
+  @ParameterizedTest
+  @CsvSource({"engine, false, false", "embedded, true, true", "processes, true, true", "simulated, true, false"})
+  void ourClustersInlineLessAndRecordItIfTheyAreTimed(String target, boolean isGiven, boolean isRecorded)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("endless.yaml"), EXPERIMENT);
+    Map<String, String> given = Map.of("target", target, "run.seconds", "1", "jvm.heapMiB", "512");
+    Configuration settings =
+        ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), given, Engines.all()).base();
+
+    assertThat(CellProcess.java(settings, directory).containsAll(CellProcess.SHALLOW_INLINING)).isEqualTo(isGiven);
+    assertThat(CellProcess.jvmFlags(settings).containsAll(CellProcess.SHALLOW_INLINING)).isEqualTo(isRecorded);
+  }
 
   /// Kills the steering process once the other has loaded its data and measures.
   @Test
