@@ -45,7 +45,9 @@ final class CommandHelp {
 
   private CommandHelp() {}
 
-  static void addTo(CommandLine root) {
+  /// Adds `help` and `completion`, and the list of commands. These need a `root` with every verb.
+  static void addCommandsTo(CommandLine root) {
+    root.addSubcommand(CommandLine.HelpCommand.class);
     root.addSubcommand("completion", new CommandLine(new AutoComplete.GenerateCompletion()).setCommandName("completion"));
     UsageMessageSpec completion = usageOf(root, "completion");
     completion.description("Print a completion script for bash and zsh; source it in your shell's start-up file.");
@@ -53,13 +55,24 @@ final class CommandHelp {
     usageOf(root, "help").header(new String[0]).description("Explain a command, with an example.");
     root.getCommandSpec().usageMessage().width(120).commandListHeading("")
         .sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> commands(root));
-    usageOf(root, "run").abbreviateSynopsis(true).sectionMap()
-        .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandHelp::runOptions);
-    GROUPS.stream().flatMap(group -> group.examples.stream()).forEach(example -> {
-      UsageMessageSpec usage = usageOf(root, example);
-      usage.width(120).footer(Stream.concat(Stream.of(usage.footer()), Stream.of("", "Example: ./rumbench " + example.replace("%", "%%")))
-          .toArray(String[]::new));
-    });
+  }
+
+  /// Completes the help of one command.
+  static void describe(CommandLine command) {
+    String name = command.getCommandName();
+    UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+    if (name.equals("run")) {
+      usage.abbreviateSynopsis(true);
+      usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandHelp::runOptions);
+    }
+    for (Group group : GROUPS) {
+      for (String example : group.examples) {
+        if (nameOf(example).equals(name)) {
+          Stream<String> footer = Stream.of("", "Example: ./rumbench " + example.replace("%", "%%"));
+          usage.width(120).footer(Stream.concat(Stream.of(usage.footer()), footer).toArray(String[]::new));
+        }
+      }
+    }
   }
 
   private static String runOptions(CommandLine.Help help) {
