@@ -413,7 +413,8 @@ public final class ExperimentRun {
     }
     boolean hasAllCells = Unfinished.of(stored.record()).isEmpty();
     terminal.println();
-    terminal.print(isBrief ? RunText.firstScreen(stored) : RunText.render(stored));
+    AnsweredRun answered = AnsweredRun.of(stored);
+    terminal.print(isBrief ? RunText.firstScreen(answered) : RunText.render(answered));
     failures.forEach(line -> terminal.println("FAILED " + line));
     if (failures.isEmpty() && earlyEnd == null) {
       terminal.print(UnexpectedOverloads.text(stored.record()));
@@ -430,7 +431,7 @@ public final class ExperimentRun {
         + " deletes them"));
     String next = hasAllCells ? RunText.wrap(start.plan().experiment().next(), RunText.TABLE_COLUMNS) : "";
     if (earlyEnd == null || !hasAllCells) {
-      next += RunText.nextStep(stored, true, step -> duration(start::planned, step)).orElse("");
+      next += RunText.nextStep(answered, true, step -> duration(start::planned, step)).orElse("");
     }
     if (hasAllCells) {
       next += AdviseStep.text(start.planned());
@@ -456,9 +457,9 @@ public final class ExperimentRun {
   }
 
   /// The next step after a stored run, if there is one.
-  public Optional<String> nextStep(StoredRun stored, boolean isResumable) {
+  public Optional<String> nextStep(AnsweredRun run, boolean isResumable) {
     return RunText.nextStep(
-        stored, isResumable, step -> duration(() -> RunOrigin.of(stored).plan(home, null, Map.of()), step));
+        run, isResumable, step -> duration(() -> RunOrigin.of(run.stored()).plan(home, null, Map.of()), step));
   }
 
   /// Empty if the step cannot be planned here.

@@ -25,7 +25,6 @@ import org.rumbench.analysis.metric.MetricCatalogue;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.analysis.warning.Warning;
-import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
 import org.rumbench.result.VariantCells;
@@ -45,10 +44,15 @@ public final class RunText {
 
   /// The first screen, then the goals, the conditions and all tables. Checks come last, where they stay on the screen.
   public static String render(StoredRun stored) {
-    StoredRun run = Studies.complete(stored);
+    return render(AnsweredRun.of(stored));
+  }
+
+  /// The same of a run that is answered already.
+  public static String render(AnsweredRun answered) {
+    StoredRun run = answered.completed();
     RunRecord record = VariantCells.defaults(run.record());
-    List<StudyView> studies = Studies.views(run);
-    RunAnswer answer = WhatIf.answer(run.record(), studies);
+    List<StudyView> studies = answered.studies();
+    RunAnswer answer = answered.answer();
     List<String> parts = new ArrayList<>(answer(run.record(), answer, false));
     parts.add(wrapEach(NextStep.alternatives(record, answer).stream()));
     parts.add(wrapEach(Warning.details(answer.warnings()).stream()));
@@ -60,23 +64,33 @@ public final class RunText {
     parts.add(SummaryTable.render(record));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> parts.add(study(study, answer)));
     parts.add(CheckTable.render(record));
-    return withSimulation(stored, paragraphs(parts), AnswerText::full);
+    return withSimulation(answered, paragraphs(parts), AnswerText::full);
   }
 
   /// The answer, the findings of the leading studies, and the goals and checks.
   public static String firstScreen(StoredRun stored) {
-    return brief(stored, false);
+    return firstScreen(AnsweredRun.of(stored));
+  }
+
+  /// The same of a run that is answered already.
+  public static String firstScreen(AnsweredRun answered) {
+    return brief(answered, false);
   }
 
   /// The first screen with the amplification table, and with the remedies and causes of its warnings.
   public static String summary(StoredRun stored) {
-    return brief(stored, true);
+    return summary(AnsweredRun.of(stored));
   }
 
-  private static String brief(StoredRun stored, boolean isSummary) {
-    StoredRun run = Studies.complete(stored);
-    List<StudyView> studies = Studies.views(run);
-    RunAnswer answer = WhatIf.answer(run.record(), studies);
+  /// The same of a run that is answered already.
+  public static String summary(AnsweredRun answered) {
+    return brief(answered, true);
+  }
+
+  private static String brief(AnsweredRun answered, boolean isSummary) {
+    StoredRun run = answered.completed();
+    List<StudyView> studies = answered.studies();
+    RunAnswer answer = answered.answer();
     List<String> parts = new ArrayList<>(answer(run.record(), answer, true));
     if (!isSummary) {
       parts.add(wrapEach(Stream.of(Warning.line(answer.warnings()))));
@@ -99,12 +113,12 @@ public final class RunText {
     }
     parts.add(GoalTable.render(run.record()));
     parts.add(CheckTable.render(run.record()));
-    return withSimulation(stored, paragraphs(parts), table -> AnswerText.briefAfter(answer.table(), table));
+    return withSimulation(answered, paragraphs(parts), table -> AnswerText.briefAfter(answer.table(), table));
   }
 
   /// Adds the simulated answer of a quickstart to the `measured` one.
-  private static String withSimulation(StoredRun run, String measured, Function<AnswerTable, String> table) {
-    TailSimulation simulation = TailSimulation.of(run).orElse(null);
+  private static String withSimulation(AnsweredRun run, String measured, Function<AnswerTable, String> table) {
+    TailSimulation simulation = run.simulation().orElse(null);
     if (simulation == null) {
       return measured;
     }
@@ -113,7 +127,7 @@ public final class RunText {
       return paragraphs(List.of(measured, sentences));
     }
     // That a run is unfinished comes before any heading.
-    String heading = Unfinished.of(run.record()).isEmpty() ? underlined(TailSimulation.MEASURED) : "";
+    String heading = Unfinished.of(run.stored().record()).isEmpty() ? underlined(TailSimulation.MEASURED) : "";
     return paragraphs(List.of(heading + measured, underlined(simulation.heading()) + sentences,
         table.apply(simulation.table()), wrapEach(Stream.of(Warning.line(simulation.warnings())))));
   }
@@ -136,11 +150,11 @@ public final class RunText {
   }
 
   /// The next step in two lines, if there is one. `duration` plans it, and may return an empty text.
-  public static Optional<String> nextStep(StoredRun stored, boolean isResumable, Function<NextStep, String> duration) {
-    StoredRun run = Studies.complete(stored);
-    String directory = isResumable ? stored.directory().toString() : null;
-    Optional<NextStep> own = NextStep.of(run.record(), WhatIf.answer(run.record(), Studies.views(run)), directory);
-    return TailSimulation.of(stored).map(simulation -> simulation.nextStep(run.record(), own, directory)).orElse(own)
+  public static Optional<String> nextStep(AnsweredRun run, boolean isResumable, Function<NextStep, String> duration) {
+    RunRecord record = run.completed().record();
+    String directory = isResumable ? run.stored().directory().toString() : null;
+    Optional<NextStep> own = NextStep.of(record, run.answer(), directory);
+    return run.simulation().map(simulation -> simulation.nextStep(record, own, directory)).orElse(own)
         .map(step -> wrap(step.lead(duration.apply(step)), TABLE_COLUMNS) + "  " + step.command() + "\n");
   }
 

@@ -1,5 +1,6 @@
 package org.rumbench.analysis.verdict;
 
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.rumbench.result.RunRecord;
 
 /// Whom the first screen holds each design against: its baseline, or else the other designs at its point. The points
 /// of a single design are each other's rivals, unless a study holds each design against itself at a reference point.
-/// A single workload and the ageing of its prepared store count as one point.
+/// A single workload and the ageing of its prepared store count as one point. One owner.
 public final class Rivals {
   private final List<CellSummary> summaries;
   private final List<List<CellSummary>> points;
@@ -20,6 +21,9 @@ public final class Rivals {
   private final boolean isOfOneDesign;
   private final boolean isOfOneWorkload;
   private final String referencePoint;
+  /// An answer asks for the same verdicts many times. By identity, since the hash of a summary covers all its cells.
+  private final IdentityHashMap<CellSummary, IdentityHashMap<Metric, List<PairVerdict>>> knownVerdicts =
+      new IdentityHashMap<>();
 
   /// What is compared.
   public enum Kind {
@@ -105,6 +109,11 @@ public final class Rivals {
 
   /// The verdicts with `own` as their subject, as far as both sides have a value.
   public List<PairVerdict> verdicts(Metric metric, CellSummary own) {
+    return knownVerdicts.computeIfAbsent(own, _ -> new IdentityHashMap<>())
+        .computeIfAbsent(metric, _ -> decide(metric, own));
+  }
+
+  private List<PairVerdict> decide(Metric metric, CellSummary own) {
     return (isOfOneWorkload ? measured(metric) : summaries).stream()
         .filter(other -> isRival(own, other) && own.estimate(metric).isPresent() && other.estimate(metric).isPresent())
         .map(other -> new PairEvidence(metric, own, other, referencePoint.isEmpty()).verdict()).toList();
