@@ -88,6 +88,8 @@ public final class LogModel {
   private final double[] staysHidden;
   private final double[] becomesHidden;
   private final List<Cohort> cohorts = new ArrayList<>();
+  /// What is left of one step's writes when it ends, which is the same in every step.
+  private double freshRecords;
 
   private LogModel(Traffic traffic, Rules rules) {
     this.rules = rules;
@@ -118,15 +120,18 @@ public final class LogModel {
     Arrays.setAll(loaded.live, i -> groups.get(i).keys());
     loaded.records = Arrays.stream(loaded.live).sum();
     cohorts.add(loaded);
+    double copiedWithinStep = collectWithinStep();
     double collected = 0;
     double relocated = 0;
     double sum = 0;
     double peak = 0;
     for (int step = 0; step < steps; step++) {
-      sum += records() + stepWrites / 2;
-      peak = Math.max(peak, records() + stepWrites);
+      double records = records();
+      sum += records + stepWrites / 2;
+      peak = Math.max(peak, records + stepWrites);
       cohorts.forEach(this::decay);
-      collected += append();
+      append();
+      collected += copiedWithinStep;
       relocated += relocate();
       collected += collect();
     }
@@ -148,27 +153,31 @@ public final class LogModel {
     cohort.knownDead = cohort.records - referenced;
   }
 
-  /// Appends one step's writes. A step may span thousands of segments, and under skew these are collected before it
-  /// ends; returns the records that this copies.
-  private double append() {
-    Cohort fresh = new Cohort(groups.size());
-    Arrays.setAll(fresh.live, i -> groups.get(i).keys() * overwritten[i]);
-    double live = Arrays.stream(fresh.live).sum();
+  /// Sets [#freshRecords]. A step may span thousands of segments, and under skew these are collected before it ends;
+  /// returns the records that this copies.
+  private double collectWithinStep() {
     double copied = 0;
-    fresh.records = stepWrites;
+    freshRecords = stepWrites;
     for (double age = rules.segmentRecords(); age < stepWrites; age *= 1.2) {
       double survivors = 0;
       for (Popularity.Group group : groups) {
         survivors += group.keys() * group.chosen(age) * stepWrites / age;
       }
-      if (survivors <= fresh.records * (1 - Math.min(rules.deadFraction(), rules.relocateFraction()))) {
-        fresh.records = survivors;
+      if (survivors <= freshRecords * (1 - Math.min(rules.deadFraction(), rules.relocateFraction()))) {
+        freshRecords = survivors;
         copied += survivors;
       }
     }
-    fresh.knownDead = fresh.records - live;
-    cohorts.add(fresh);
     return copied;
+  }
+
+  /// Appends one step's writes.
+  private void append() {
+    Cohort fresh = new Cohort(groups.size());
+    Arrays.setAll(fresh.live, i -> groups.get(i).keys() * overwritten[i]);
+    fresh.records = freshRecords;
+    fresh.knownDead = freshRecords - Arrays.stream(fresh.live).sum();
+    cohorts.add(fresh);
   }
 
   private double relocate() {

@@ -40,10 +40,11 @@ public record SizeTieredPolicy(SizeBuckets buckets, double tombstoneThreshold, b
     if (guardsStarvation && isDeadShareDue(idle) && largestBytes(idle) == largestBytes(shape.level(0))) {
       return Optional.of(decision(idle, "all others reach " + maxDeadShare + " of the largest"));
     }
-    Optional<List<TableSummary>> chosen = starved(idle);
+    List<List<TableSummary>> due = buckets.due(idle);
+    Optional<List<TableSummary>> chosen = starved(due);
     if (chosen.isEmpty()) {
       Comparator<List<TableSummary>> bySize = Comparator.comparingLong(SizeBuckets::averageBytes);
-      chosen = buckets.due(idle).stream().min(guardsStarvation ? bySize : bySize.reversed());
+      chosen = due.stream().min(guardsStarvation ? bySize : bySize.reversed());
     }
     return chosen
         .map(bucket -> decision(bucket, bucket.size() + " tables of similar size"))
@@ -51,11 +52,11 @@ public record SizeTieredPolicy(SizeBuckets buckets, double tombstoneThreshold, b
   }
 
   /// The fullest bucket that has been waiting so long that it has twice the tables it needs.
-  private Optional<List<TableSummary>> starved(List<TableSummary> idle) {
+  private Optional<List<TableSummary>> starved(List<List<TableSummary>> due) {
     if (!guardsStarvation) {
       return Optional.empty();
     }
-    return buckets.due(idle).stream()
+    return due.stream()
         .filter(bucket -> bucket.size() >= 2 * buckets.minThreshold())
         .max(Comparator.comparingInt(List<TableSummary>::size));
   }
