@@ -23,6 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.harness.cell.CellProcess;
 
 /// Goal: the launcher starts wherever people start it. Method: the script itself in a built checkout of nothing and in a
 /// package, with programs `java` and `mvn` that print what they are given.
@@ -66,6 +67,24 @@ class LauncherTest {
   @Test
   void leavesTheCollectorToTheEnvironment() throws Exception {
     assertThat(started(root, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC"))).doesNotContain("UseSerialGC");
+  }
+
+  @Test
+  void onlyLongComputationsGetTheOptimizingCompiler() throws Exception {
+    String quickCompiler = "-XX:TieredStopAtLevel=1";
+    assertThat(started(root, Map.of(), "advise", "--data", "1GB")).contains(quickCompiler);
+    for (String option : List.of("--keys", "--trace=app.trace", "@arguments")) {
+      assertThat(started(root, Map.of(), "advise", option)).doesNotContain(quickCompiler).endsWith(option + "\n");
+    }
+    assertThat(started(root, Map.of(), "sim")).doesNotContain(quickCompiler).contains(CellProcess.SHALLOW_INLINING);
+  }
+
+  @Test
+  void findsTheJdkBehindARelativeLinkOnThePath() throws Exception {
+    Path links = Files.createDirectory(directory.resolve("links"));
+    Files.createSymbolicLink(links.resolve("java"), Path.of("../jdk/bin/java"));
+    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION_DATE=\"1\"\nJAVA_VERSION=\"26-ea\"");
+    assertThat(started(root, Map.of("JAVA_HOME", "", "PATH", links + ":/usr/bin:/bin"))).endsWith("Main engines\n");
   }
 
   @Test
@@ -151,7 +170,7 @@ class LauncherTest {
     started(root, Map.of(), "--version");
     Files.delete(directory.resolve("jdk/bin/mvn"));
     Path tools = Files.createDirectory(directory.resolve("tools"));
-    for (String tool : List.of("dirname", "readlink", "env", "locale", "sed", "mktemp", "touch", "find", "rm")) {
+    for (String tool : List.of("readlink", "env", "locale", "mktemp", "touch", "find", "rm")) {
       Files.createSymbolicLink(tools.resolve(tool),
           Files.exists(Path.of("/usr/bin", tool)) ? Path.of("/usr/bin", tool) : Path.of("/bin", tool));
     }
