@@ -47,44 +47,74 @@ const wrongTicks = () => charts().flatMap((svg) => [...svg.querySelectorAll(".pl
   return ticks.length < 2 ? ["too few ticks"] : wrong.map(([text]) => text);
 }));
 
-const tableOf = (svg) => {
-  const table = svg.closest("figure").querySelector("table");
-  const names = [...table.tHead.rows[table.tHead.rows.length - 1].cells].map((cell) => cell.textContent);
-  return [...table.tBodies[0].rows].map((row) => Object.fromEntries(names.map((name, index) => [name, row.cells[index].textContent.trim()])));
-};
-const pointsIn = (plot, path) => path.getAttribute("d").slice(1).split(/[LM]/).map((point) => point.split(/[ h]/).map(Number))
-  .map(([x, y]) => [valueOf(plot.dataset.x, x), valueOf(plot.dataset.y, y)]);
+const rowsOf = (element) => [...element.closest("figure").querySelector("table").rows]
+  .map((row) => [...row.cells].map((cell) => cell.textContent.trim()));
 
-// Pairs of a drawn value and that of the table.
-const pairs = () => charts().flatMap((svg) => [...svg.querySelectorAll(".plot")].flatMap((plot) => {
-  if (plot.dataset.reading === "value") return [];
-  const rows = tableOf(svg);
-  return [...plot.querySelectorAll("path[data-series]")].flatMap((path) => {
-    const name = path.dataset.series;
-    const points = pointsIn(plot, path);
-    if (plot.dataset.reading === "percentile") {
-      const row = rows.find((each) => each.design === name);
-      return [["p90", 1], ["p99", 2], ["p99.9", 3]].flatMap(([column, nines]) => points
-        .filter(([x]) => Math.abs(x - nines) < 0.01)
-        .map(([, y]) => [name + " " + column, y, row[column]]));
-    }
-    if (plot.dataset.reading === "second") {
-      const column = name === "operations per second" ? "ok op/s" : name;
-      // A row has the whole second in which its second began, and where phases meet there are two.
-      return points.map(([x, y]) => {
-        const values = rows.filter((row) => row.second === String(Math.floor(x - 0.5 + 0.001))).map((row) => row[column]);
-        return [name + " " + Math.floor(x), y, values.find((value) => near(y, value)) ?? values[0]];
-      });
-    }
-    if (plot.dataset.reading === "none") {
-      const own = rows.filter((row) => row.design === name);
-      return points.map(([, y], index) => [name, y, own[index].median]);
-    }
-    return [];
+// Each point of each line, with its height read off the axis, and the cells that the table has for it.
+const pointsIn = (svg) => [...svg.querySelectorAll(".plot [data-rows]")].flatMap((path) => {
+  const [headings, ...rows] = rowsOf(svg);
+  const numbers = path.dataset.rows.split(" ").map(Number);
+  const places = path.getAttribute("d").slice(1).split("L").map((point) => point.split(" ").map(Number));
+  return places.map(([x, y], index) => ({
+    path, x, y,
+    drawn: valueOf(path.closest(".plot").dataset.y, y),
+    cells: rows[numbers[index] ?? numbers[0] + index].map((text, column) => [headings[column], text])
+      .filter(([heading], column) => !column || (path.dataset.column ?? heading) === heading)
+      .filter(([, text]) => text && text !== "–"),
+  }));
+});
+const differences = () => charts().flatMap(pointsIn)
+  .filter(({ drawn, cells }) => !cells.slice(1).some(([, text]) => near(drawn, text)))
+  .map(({ drawn, cells }) => drawn + " is not in " + cells.join(" "));
+const comparedPoints = () => charts().flatMap(pointsIn).length;
+
+// Unfolds everything but the data tables, and returns the first drawing on the screen within `selector`.
+const seen = (selector) => {
+  document.querySelectorAll("details:not(.data)").forEach((each) => each.open = true);
+  const svg = [...document.querySelectorAll(selector + " svg")].find(visible);
+  svg.scrollIntoView({ block: "center" });
+  return svg;
+};
+const tooltip = () => document.querySelector(".hover:not([hidden])")?.textContent ?? "";
+const placeOf = ({ path, x, y }) => new DOMPoint(x, y).matrixTransform(path.getScreenCTM());
+const linesOf = ({ cells }) => cells.map((cell) => cell.join(": "));
+const isInWindow = ({ left, top, right, bottom }) =>
+  left >= 0 && top >= 0 && right <= document.documentElement.clientWidth && bottom <= innerHeight;
+
+// Points at each point. Its tooltip must have its cells, nothing that the table lacks, and stay in the window.
+const wrongTooltips = (svg) => {
+  const [headings, ...rows] = rowsOf(svg);
+  const recorded = new Set(rows.flatMap((row) => row.map((text, column) => headings[column] + ": " + text)));
+  const points = pointsIn(svg);
+  return points.length < 4 ? ["too few points"] : points.flatMap((point) => {
+    const { x, y } = placeOf(point);
+    svg.dispatchEvent(new PointerEvent("pointermove", { clientX: x, clientY: y, bubbles: true }));
+    const lines = tooltip().split(/\n+/);
+    const isOfOneRow = !point.path.dataset.column
+      || new Set(lines.map((line) => line.split(": ")[0])).size === lines.length;
+    const isRight = linesOf(point).every((line) => lines.includes(line)) && lines.every((line) => recorded.has(line));
+    return isRight && isOfOneRow && isInWindow(document.querySelector(".hover").getBoundingClientRect())
+      ? [] : [linesOf(point).join(", ") + " has the tooltip " + lines.join(", ")];
   });
-}));
-const differences = () => pairs().filter(([, drawn, said]) => !near(drawn, said)).map((pair) => pair.join(" "));
-const comparedPoints = () => pairs().length;
+};
+
+const pointAtEvent = (svg) => {
+  const path = svg.querySelector(".event");
+  const { x, y } = path.getPointAtLength(0.5).matrixTransform(path.getScreenCTM());
+  svg.dispatchEvent(new PointerEvent("pointermove", { clientX: x, clientY: y, bubbles: true }));
+  return tooltip();
+};
+
+// Names of phases that the band of a later phase covers.
+const coveredPhases = () => [...document.querySelectorAll("text.phase:has(+ .band)")].filter(visible)
+  .filter((name) => name.getBoundingClientRect().right > name.nextElementSibling.getBoundingClientRect().left)
+  .map((name) => name.textContent);
+
+// Drawings whose smallest text has under 9 pixels, or that are wider than their figure.
+const unreadable = () => [...document.querySelectorAll("figure svg")].filter(visible).filter((svg) =>
+  11 * svg.getScreenCTM().d < 9
+  || svg.getBoundingClientRect().right > svg.closest("figure").getBoundingClientRect().right)
+  .map((svg) => svg.ariaLabel);
 
 // Contrast after the rules of WCAG.
 const luminance = (colour) => {
@@ -99,18 +129,10 @@ const faintText = () => [...document.querySelectorAll("p, th, td, h1, h2, label,
   return (Math.max(own, back) + 0.05) / (Math.min(own, back) + 0.05) < 4.5;
 }).map((text) => text.textContent.slice(0, 40));
 
-const latency = () => document.querySelector("#latency .panel:not([hidden]) .wide svg");
-const tableP99 = () => tableOf(latency())[0].p99;
-const pointAtP99 = () => {
-  const plot = latency().querySelector(".plot");
-  const [from, to, low, high] = plot.dataset.x.split(" ").map(Number);
-  const at = new DOMPoint(from + ((2 - low) / (high - low)) * (to - from), 100).matrixTransform(plot.getScreenCTM());
-  latency().dispatchEvent(new PointerEvent("pointermove", { clientX: at.x, clientY: at.y }));
-  return document.querySelector(".hover").textContent;
-};
-
 // Presses a button and reports what it would save.
 const saved = (button, done) => {
   HTMLAnchorElement.prototype.click = function () { done(this.download + " " + this.href); };
-  document.querySelector(button).click();
+  button.click();
 };
+const buttonOf = (element, text) =>
+  [...element.closest("figure, section").querySelectorAll("button")].find((each) => each.textContent.includes(text));

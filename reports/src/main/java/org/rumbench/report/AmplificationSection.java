@@ -99,7 +99,8 @@ final class AmplificationSection {
     boolean isSteady = point.equals(Phase.WARM_UP)
         && view.summaries().stream().anyMatch(each -> first(each).steadyWindow().isPresent());
     Table table = new Table("Write amplification by purpose, × of accepted client bytes",
-        List.of("design", "purpose", "class", isSteady ? "written in the whole phase" : "written",
+        List.of("design", "part of the bar", "purpose", "class",
+            isSteady ? "written in the whole phase" : "written",
             isSteady ? "× of accepted, steady state" : "× of accepted"));
     Set<WriteCause> used = EnumSet.noneOf(WriteCause.class);
     SequencedMap<CellSummary, WriteAmplification> writes = new LinkedHashMap<>();
@@ -112,7 +113,7 @@ final class AmplificationSection {
       for (PurposeRatio purpose : ordered(write.purposes())) {
         double ratio = orZero(write.shareOf(purpose::equals));
         ratios.merge(WriteCause.of(purpose.purpose()), ratio, Double::sum);
-        table.row(summary.name(), List.of(title(purpose.purpose()),
+        table.row(summary.name(), List.of(WriteCause.of(purpose.purpose()).title(), title(purpose.purpose()),
             purpose.rollUp().name().toLowerCase(Locale.ROOT),
             Text.bytes(purpose.issuedBytes()), Text.number(ratio)));
       }
@@ -133,8 +134,8 @@ final class AmplificationSection {
     BarChart chart = new BarChart("Write amplification by purpose, " + name, "bytes written per client byte accepted", bars);
     String option = where + (point.equals(Phase.WARM_UP) ? "the same operations for all" : point);
     choice.add(option, view.figures().wide("Write amplification by purpose: " + name
-        + (view.run().experiment().repeats() > 1 ? ". First complete repeat of each cell." : ""), legend, chart,
-        table));
+        + (view.run().experiment().repeats() > 1 ? ". First complete repeat of each cell." : ""),
+        view.conditions().of(List.copyOf(writes.keySet())), legend, chart, table));
   }
 
   private static List<PurposeRatio> ordered(List<PurposeRatio> purposes) {

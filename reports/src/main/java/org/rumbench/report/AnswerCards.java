@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.rumbench.analysis.answer.AnswerTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
@@ -26,6 +27,7 @@ import org.rumbench.report.draw.BarCard;
 import org.rumbench.report.draw.CurveCard;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.PairCard;
+import org.rumbench.report.draw.Panels;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.AgedStore;
@@ -81,7 +83,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
 
   /// A bar per design, or for a single design per point.
   private static AnswerCards bars(View view, List<Metric> metrics, Rivals rivals) {
-    Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
+    Table table = medians();
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     boolean isByPoint = rivals.points().size() > 1;
     double nameWidth = (isByPoint ? pointNames(view) : view.designs()).stream().mapToDouble(name -> 1.08 * Text.width(name))
@@ -97,9 +99,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         for (CellSummary summary : designs) {
           bars.add(bar(isByPoint ? pointNames(view).get(point) : summary.design(), view.style(summary.design()),
               Uncertainty.of(metric, summary), summary.doubts(metric), rivals.isBest(metric, summary)));
-          table.row(summary.name(), List.of(metric.spec().heading(),
-              Uncertainty.of(metric, summary).map(AnswerCards::withEnds).orElse("–"),
-              Warnings.words(summary.doubts(metric))));
+          addMedian(table, summary.name(), metric, Uncertainty.of(metric, summary), summary.doubts(metric));
         }
         floor(view, designs, metric, table).ifPresent(bars::add);
       }
@@ -121,7 +121,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     List<MarkKind> doubts =
         floor.warnings(phaseOf(metric)).stream().map(Mark::kind).filter(Warnings::isDoubt).toList();
     Estimate estimate = new Estimate(value.getAsDouble(), null, null, 1);
-    table.row(AnswerTable.FLOOR_NAME, List.of(metric.spec().heading(), withEnds(estimate), Warnings.words(doubts)));
+    addMedian(table, AnswerTable.FLOOR_NAME, metric, Optional.of(estimate), doubts);
     return Optional.of(bar(AnswerTable.FLOOR_NAME, View.FLOOR, Optional.of(estimate), doubts, false));
   }
 
@@ -129,7 +129,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   private static AnswerCards pairs(View view, List<Metric> metrics) {
     List<String> names = pointNames(view);
     Table table = new Table("Median of the repeats, and the verdict on their ratio",
-        List.of("design", "metric", names.getFirst(), names.getLast(), "ratio"));
+        List.of("design", "metric", names.getFirst(), "low", "high", names.getLast(), "low", "high", "ratio"));
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     for (Metric metric : metrics) {
       List<PairCard.Pair> pairs = new ArrayList<>();
@@ -142,8 +142,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
           pairs.add(new PairCard.Pair(design,
               bar(names.getFirst(), style + " " + PairCard.BEFORE, before, doubts(view, 0, design, metric), false),
               bar(names.getLast(), style, after, doubts(view, 1, design, metric), false)));
-          table.row(design, List.of(metric.spec().heading(), before.map(AnswerCards::withEnds).orElse("–"),
-              after.map(AnswerCards::withEnds).orElse("–"), ratio));
+          table.row(design,
+              Stream.of(List.of(metric.spec().heading()), withEnds(before), withEnds(after), List.of(ratio))
+                  .flatMap(List::stream).toList());
         }
       }
       if (!pairs.isEmpty()) {
@@ -180,8 +181,20 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         estimate.map(Estimate::low).orElse(null), estimate.map(Estimate::high).orElse(null), isFirst);
   }
 
-  static String withEnds(Estimate estimate) {
-    return (Text.number(estimate.median()) + " " + Uncertainty.text(estimate)).strip();
+  /// A table for [#addMedian].
+  static Table medians() {
+    return new Table("Median of the repeats", List.of("design", "metric", "median", "low", "high", "warnings"));
+  }
+
+  static void addMedian(Table table, String name, Metric metric, Optional<Estimate> estimate, List<MarkKind> doubts) {
+    table.row(name, Stream.of(List.of(metric.spec().heading()), withEnds(estimate), List.of(Warnings.words(doubts)))
+        .flatMap(List::stream).toList());
+  }
+
+  /// The median and the ends of its whisker, as three cells.
+  static List<String> withEnds(Optional<Estimate> estimate) {
+    return Stream.of(estimate.map(Estimate::median), estimate.map(Estimate::low), estimate.map(Estimate::high))
+        .map(value -> value.map(Text::number).orElse("–")).toList();
   }
 
   private static AnswerCards curves(View view, List<Metric> metrics) {
@@ -190,17 +203,20 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     SequencedMap<String, Figures.Key> legend = new LinkedHashMap<>();
     Table table = new Table("Median of the repeats",
-        List.of("design", "metric", axis.map(SweepAxis::title).orElse(Units.plain(key)), "median"));
+        List.of("design", "metric", axis.map(SweepAxis::title).orElse(Units.plain(key)), "median", "low", "high"));
     for (Metric metric : metrics) {
       Optional<SweepCurve> curve = SweepCurve.of(view, key, metric);
       if (curve.isPresent() && cards.size() < MOST_CURVES && curve.get().legend().size() <= MOST_LINES) {
         boolean isInDoubt = view.summaries().stream().anyMatch(summary -> !summary.doubts(metric).isEmpty());
+        Panels chart = curve.get().small((series, point) -> {
+          Estimate estimate = new Estimate(point.y(), point.low(), point.high(), 1);
+          return table.row(series.name(), Stream.concat(
+              Stream.of(metric.spec().heading(), curve.get().valueAt(point.x())),
+              withEnds(Optional.of(estimate)).stream()).toList()).lastRow();
+        });
         cards.put(metric, new CurveCard(Headlines.title(metric) + (isInDoubt ? "*" : ""),
-            unit(view, metric) + curve.get().scale(), curve.get().small()));
+            unit(view, metric) + curve.get().scale(), chart));
         curve.get().legend().forEach(each -> legend.putIfAbsent(each.name(), each));
-        curve.get().series().forEach(series -> series.points().forEach(point -> table.row(series.name(),
-            List.of(metric.title() + ", " + metric.unit(), curve.get().valueAt(point.x()),
-                withEnds(new Estimate(point.y(), point.low(), point.high(), 1))))));
       }
     }
     return new AnswerCards(cards, List.copyOf(legend.values()), table);

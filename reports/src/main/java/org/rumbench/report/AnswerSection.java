@@ -16,6 +16,7 @@ import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.LoadInterval;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.PreparedMetrics;
 import org.rumbench.analysis.warning.RunWarnings;
 import org.rumbench.analysis.warning.Warning;
 import org.rumbench.report.draw.AnswerPicture;
@@ -98,22 +99,25 @@ final class AnswerSection {
           : view.figures().last(), String.join(" ", finding.conditions()), isChartFirst, Optional.empty());
     }
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> {
-      view.figures().keep(
-          "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card);
+      view.figures().keep("card " + metric.key(), view.conditionsOf(List.of(metric)),
+          WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card, each.table());
       if (byWorkload == null && answer.chart() == null && answer.metrics().contains(metric)) {
         view.figures().markLastAsAnswer();
       }
     }));
     String question = view.run().experiment().question();
+    String ofCards = view.conditionsOf(cards.cards().keySet());
     if (cards.cards().size() > 1 && isOfRates(answer)) {
-      view.figures().keep("throughput and tails", question, COLUMN_WIDTH, cards.legend(), picture(cards));
+      view.figures().keep(
+          "throughput and tails", question, ofCards, COLUMN_WIDTH, cards.legend(), picture(cards), cards.table());
     }
     if (cards.cards().size() > 1 && isScoreboard(cards)) {
-      List<String> notes = List.of(Warning.line(answer.warnings()));
-      view.figures().keep("scoreboard", question, COLUMN_WIDTH, List.of(), width -> screen(view, heading,
-          part(List.of(), answer.sentences(), notes, picture(cards).draw(width - 2 * MARGIN))));
+      List<String> notes = List.of(PreparedMetrics.sentence(view.run()).strip(), Warning.line(answer.warnings()));
+      view.figures().keep("scoreboard", question, ofCards, COLUMN_WIDTH, List.of(), width -> screen(view, heading,
+          part(List.of(), answer.sentences(), notes, picture(cards).draw(width - 2 * MARGIN))), cards.table());
     }
-    ratios.cards().values().forEach(card -> view.figures().keep(card.title(), List.of(), card));
+    ratios.cards().forEach((metric, card) ->
+        view.figures().keep(card.title(), view.conditionsOf(List.of(metric)), List.of(), card, ratios.table()));
 
     String conditions = finding.conditions().stream()
         .map(each -> Page.paragraph("note", each)).collect(Collectors.joining());
@@ -159,8 +163,8 @@ final class AnswerSection {
     String question = view.run().experiment().question();
     String legend = table.caption(TableFigure.MARK);
     String caption = legend + " " + TableExport.conditions(whole, answer);
-    view.figures().keep("table", question + " " + legend, TableFigure.SLIDE, List.of(),
-        width -> figure.slide(question, caption, width));
+    view.figures().keep("table", question + " " + legend, view.conditionsOfAll(), TableFigure.SLIDE, List.of(),
+        width -> figure.slide(question, caption, width), null);
     view.figures().markLastAsAnswer();
     return keepScreen(view, heading, answer, width -> figure.draw(width, 0), legend, false, Optional.empty());
   }
@@ -203,7 +207,8 @@ final class AnswerSection {
       return screen(view, heading,
           simulation.map(each -> measured.above(part(view, each, picture.width()), MARGIN)).orElse(measured));
     };
-    view.figures().keep(SCREEN, view.run().experiment().question(), WIDTH, List.of(), screen);
+    view.figures().keep(
+        SCREEN, view.run().experiment().question(), view.conditionsOfAll(), WIDTH, List.of(), screen, null);
     return "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
   }
 
@@ -226,13 +231,16 @@ final class AnswerSection {
     List<Metric> curves =
         cards.cards().keySet().stream().filter(metric -> cards.cards().get(metric) instanceof CurveCard).toList();
     List<Figures.Key> legend = WarningLegend.append(cards.legend(), view.summaries(), curves);
-    return cards.cards().isEmpty() ? "" : view.figures().plain(legend, picture(cards), cards.table());
+    String title = cards.cards().values().stream().map(AnswerPicture.Card::title).collect(Collectors.joining("; "));
+    return cards.cards().isEmpty()
+        ? ""
+        : view.figures().plain(title, view.conditionsOf(cards.cards().keySet()), legend, picture(cards), cards.table());
   }
 
   private static Chart picture(AnswerCards cards) {
     AnswerPicture picture = new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()));
     if (!isScoreboard(cards)) {
-      return picture::draw;
+      return picture;
     }
     String caption =
         GridCards.CAPTION + DrainedThroughput.note(List.copyOf(cards.cards().keySet())).map(" "::concat).orElse("");

@@ -23,6 +23,7 @@ import org.rumbench.result.RunRecord;
 
 /// The page of a comparison of two runs: the verdict, a grid of ratios for each point, and every change.
 public final class ComparisonPage {
+  private static final String TITLE = "Ratios of the two runs";
   private static final GridCard.Entry NO_ENTRY = GridCard.Entry.missing("", "–");
 
   private ComparisonPage() {}
@@ -50,12 +51,13 @@ public final class ComparisonPage {
     List<AnswerPicture.Card> cards = comparison.changes().stream()
         .collect(Collectors.groupingBy(FigureChange::sweep, LinkedHashMap::new, Collectors.toList())).values().stream()
         .map(ComparisonPage::card).toList();
+    String conditions = "The base is " + base + ", and the candidate " + candidate + ". " + RunComparison.rules();
     return Page.html("Rumbench: " + candidate + " against " + base,
         "<main>\n<header><p class=\"brand\">Rumbench</p><h1>"
         + Text.escape("Is " + candidate + " worse than " + base + "?") + "</h1></header>\n<section id=\"answer\">"
         + unfinished.stream().map(each -> Page.paragraph("answer", each)).collect(Collectors.joining())
         + Page.paragraph("answer", "Verdict: " + comparison.summary() + ".") + IndexPage.details(comparison)
-        + new Figures(false).plain(List.of(), new AnswerPicture("Ratios of the two runs", cards)::draw, table)
+        + new Figures("").plain(TITLE, conditions, List.of(), new AnswerPicture(TITLE, cards), table)
         + Page.paragraph("note", "Only significant changes are shaded; * has a note in the data table. " + RunComparison.rules()) + "</section>\n</main>\n");
   }
 

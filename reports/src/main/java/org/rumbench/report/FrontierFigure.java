@@ -3,6 +3,7 @@ package org.rumbench.report;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Legend;
@@ -19,34 +20,40 @@ final class FrontierFigure {
 
   static String html(View view, StudyView.Frontier frontier) {
     List<StudyView.Dot> dots = frontier.dots().stream().sorted(Comparator.comparingDouble(StudyView.Dot::x)).toList();
-    Table data = new Table(frontier.title(), List.of("design", "setting", frontier.xTitle(), frontier.yTitle(), "dominated"));
+    Table data = new Table(frontier.title(),
+        List.of("design", "setting", frontier.xTitle(), frontier.yTitle(), "default", "dominated"));
     List<LineChart.Series> series = new ArrayList<>();
     List<Figures.Key> legend = new ArrayList<>();
     boolean hasCurves = dots.size() > dots.stream().map(StudyView.Dot::design).distinct().count();
     boolean hasCrosses = false;
     for (String design : view.designs()) {
       List<StudyView.Dot> own = dots.stream().filter(dot -> dot.design().equals(design)).toList();
-      own.forEach(dot -> data.row(design,
-          List.of(dot.setting(), Text.number(dot.x()), Text.number(dot.y()), dot.isDominated(own) ? "yes" : "")));
+      int firstRow = data.lastRow() + 1;
+      Function<StudyView.Dot, LineChart.Point> point = dot ->
+          new LineChart.Point(dot.x(), dot.y(), null, null, dot.isDefault() ? LineChart.RING : "",
+              firstRow + own.indexOf(dot));
+      own.forEach(dot -> data.row(design, List.of(dot.setting(), Text.number(dot.x()), Text.number(dot.y()),
+          dot.isDefault() ? "yes" : "", dot.isDominated(own) ? "yes" : "")));
       String style = view.style(design);
       if (hasCurves && own.size() == 1 && isExternal(view, design)) {
         hasCrosses = true;
-        series.add(new LineChart.Series(design, style, false,
-            List.of(new LineChart.Point(own.getFirst().x(), own.getFirst().y(), null, null, LineChart.CROSS))));
+        series.add(new LineChart.Series(design, style, false, List.of(
+            new LineChart.Point(own.getFirst().x(), own.getFirst().y(), null, null, LineChart.CROSS, firstRow))));
       } else if (!own.isEmpty()) {
         legend.add(new Figures.Key(style, design));
         series.add(new LineChart.Series(design, style, true,
-            own.stream().filter(dot -> !dot.isDominated(own)).map(FrontierFigure::point).toList()));
-        own.stream().filter(dot -> dot.isDominated(own))
-            .forEach(dot -> series.add(new LineChart.Series(design, style + " dominated", true, List.of(point(dot)))));
+            own.stream().filter(dot -> !dot.isDominated(own)).map(point).toList()));
+        own.stream().filter(dot -> dot.isDominated(own)).map(point)
+            .forEach(each -> series.add(new LineChart.Series(design, style + " dominated", true, List.of(each))));
       }
     }
     if (hasCrosses) {
       legend.add(new Figures.Key(Legend.NOTE, "Crosses are external engines."));
     }
-    return dots.isEmpty() ? "" : view.figures().half(frontier.title() + "; rings mark defaults", "", legend,
+    return dots.isEmpty() ? "" : view.figures().half(frontier.title() + "; rings mark defaults",
+        view.conditionsOfAll(), "", legend,
         new LineChart(frontier.title(),
-            new LineChart.Axis(frontier.xTitle(), ticks(dots), false, LineChart.Points.EXACT, "value"),
+            new LineChart.Axis(frontier.xTitle(), ticks(dots), false, LineChart.Points.EXACT),
             frontier.yTitle(), false, series),
         data);
   }
@@ -54,10 +61,6 @@ final class FrontierFigure {
   private static boolean isExternal(View view, String design) {
     return view.summaries().stream()
         .anyMatch(each -> each.design().equals(design) && each.marks().contains(MarkKind.OWN_COUNTERS));
-  }
-
-  private static LineChart.Point point(StudyView.Dot dot) {
-    return new LineChart.Point(dot.x(), dot.y(), null, null, dot.isDefault() ? LineChart.RING : "");
   }
 
   /// The axis starts at 1 where all values are above it, as space amplification is.

@@ -15,7 +15,6 @@ import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.Uncertainty;
-import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Placing;
@@ -54,12 +53,14 @@ final class GridCards {
 
   static AnswerCards of(View view, List<Metric> metrics) {
     GridCards grids = new GridCards(view);
-    Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
+    Table table = AnswerCards.medians();
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     for (Metric metric : metrics) {
       for (CellSummary summary : view.summaries()) {
-        Uncertainty.of(metric, summary).ifPresent(estimate -> table.row(summary.name(),
-            List.of(metric.spec().heading(), AnswerCards.withEnds(estimate), Warnings.words(summary.doubts(metric)))));
+        Optional<Estimate> estimate = Uncertainty.of(metric, summary);
+        if (estimate.isPresent()) {
+          AnswerCards.addMedian(table, summary.name(), metric, estimate, summary.doubts(metric));
+        }
       }
       if (view.summaries().stream().anyMatch(summary -> summary.estimate(metric).isPresent())) {
         cards.put(metric,

@@ -1,11 +1,18 @@
 package org.rumbench.report;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.rumbench.analysis.answer.AnswerTable;
 import org.rumbench.analysis.metric.CellSummary;
@@ -28,8 +35,14 @@ import org.rumbench.result.Phase;
 
 /// Percentile curves with a log-nines axis: every further nine has equal room, so tails are not squeezed.
 final class LatencySection {
-  private static final double MAX_NINES = 5;
-  private static final double STEPS_PER_NINE = 12;
+  private static final int MAX_NINES = 5;
+  /// The percentiles of a curve. Each nine has the same round steps: 90, 92, 94 and so on, then 99, 99.2, 99.4.
+  private static final List<BigDecimal> PERCENTILES = IntStream.rangeClosed(0, MAX_NINES).boxed()
+      .flatMap(nine -> IntStream.of(100, 80, 60, 50, 40, 30, 25, 20, 15, 12).limit(nine < MAX_NINES ? 10 : 1)
+          .mapToObj(beyond -> BigDecimal.valueOf(100).subtract(BigDecimal.valueOf(beyond, nine)).stripTrailingZeros()))
+      .toList();
+  /// The rows of the data table above those of the percentiles: count, mean and max.
+  private static final int FIRST_PERCENTILE_ROW = 3;
   private static final List<LatencyKind> KINDS = List.of(LatencyKind.RESPONSE, LatencyKind.SERVICE, LatencyKind.WAIT);
 
   private LatencySection() {}
@@ -65,8 +78,7 @@ final class LatencySection {
       View view, Choice choice, String phase, SortedMap<String, String> point, String operation, LatencyKind kind) {
     List<LineChart.Series> series = new ArrayList<>();
     List<Figures.Key> legend = new ArrayList<>();
-    Table table = new Table("Latency in milliseconds",
-        List.of("design", "count", "mean", "p50", "p90", "p99", "p99.9", "p99.99", "max"));
+    SequencedMap<String, Histogram> columns = new LinkedHashMap<>();
     for (CellSummary summary : view.at(point)) {
       List<MarkKind> doubts = summary.doubts(Metric.READ_P99.in(phase));
       // If a run was interrupted early, the incomplete cells are all there is.
@@ -74,12 +86,13 @@ final class LatencySection {
           .flatMap(cell -> cell.phase(phase).stream()).toList();
       String name = Headlines.timed(summary.design()) + (doubts.isEmpty() ? "" : ", " + Warnings.words(doubts))
           + summary.estimate(Metric.MAX_THROUGHPUT, phase).map(rate -> at(rate.median())).orElse("");
-      add(series, table, name, view.style(summary.design()) + (doubts.contains(MarkKind.OVERLOADED) ? " overloaded" : ""),
+      add(series, columns, name,
+          view.style(summary.design()) + (doubts.contains(MarkKind.OVERLOADED) ? " overloaded" : ""),
           new LatencyCurve(view.histograms(), repeats, operation, kind));
     }
     Floor floor = view.run().floor();
     String warnings = Warnings.words(floor.warnings(phase).stream().map(Mark::kind).toList());
-    OfferedRate.floor(floor, view.at(point), phase).ifPresent(open -> add(series, table,
+    OfferedRate.floor(floor, view.at(point), phase).ifPresent(open -> add(series, columns,
         AnswerTable.FLOOR_NAME + (warnings.isEmpty() ? "" : ", " + warnings)
               + at(open.answeredOperationsPerSecond()),
         View.FLOOR, new LatencyCurve(view.histograms(), List.of(open), operation, kind)));
@@ -92,42 +105,55 @@ final class LatencySection {
         : operation + ", " + kind.name().toLowerCase(Locale.ROOT) + " time";
     String what = quantity + ", phase " + phase + (point.isEmpty() ? "" : ", " + view.label(point));
     LineChart chart = new LineChart("Percentile curves of " + what, new LineChart.Axis("percentile, %", nines(series), false,
-        LineChart.Points.EXACT, "percentile"), quantity + ", ms (log)", true, series);
-    choice.add(what, view.figures().wide("Percentiles of " + what, legend, chart, table));
+        LineChart.Points.NINES), quantity + ", ms (log)", true, series);
+    choice.add(what, view.figures().wide(
+        "Percentiles of " + what, view.conditions().of(view.at(point)), legend, chart, table(columns)));
   }
 
   private static String at(double rate) {
     return " at " + Text.number(rate) + " op/s";
   }
 
-  private static void add(List<LineChart.Series> series, Table table, String name, String style, LatencyCurve source) {
+  private static void add(
+      List<LineChart.Series> series, Map<String, Histogram> columns, String name, String style, LatencyCurve source) {
     Histogram all = source.allRounds();
     Optional<Histogram> kept = source.keptRounds().filter(_ -> all.getTotalCount() > 0);
     Histogram drawn = kept.orElse(all);
     String label = name + source.remark();
     if (LatencySummary.supports(drawn.getTotalCount(), 0.5)) {
-      series.add(new LineChart.Series(label, style, false, curve(drawn)));
+      series.add(new LineChart.Series(label, style, false, curve(drawn), label));
     }
-    addRow(table, label, drawn);
-    kept.ifPresent(_ -> addRow(table, label + LatencyCurve.ALL_ROUNDS, all));
+    if (drawn.getTotalCount() > 0) {
+      columns.put(label, drawn);
+    }
+    kept.ifPresent(_ -> columns.put(label + LatencyCurve.ALL_ROUNDS, all));
   }
 
-  private static void addRow(Table table, String name, Histogram histogram) {
-    if (histogram.getTotalCount() > 0) {
-      table.row(name, List.of(Text.count(histogram.getTotalCount()), Text.millis(histogram.getMean()),
-          percentile(histogram, 50), percentile(histogram, 90), percentile(histogram, 99), percentile(histogram, 99.9),
-          percentile(histogram, 99.99), Text.millis(histogram.getMaxValue())));
+  /// A column for each histogram, and a row for each point of the longest curve.
+  private static Table table(SequencedMap<String, Histogram> columns) {
+    Collection<Histogram> all = columns.values();
+    Table table = new Table("Latency", Stream.concat(Stream.of("statistic"), columns.keySet().stream()).toList())
+        .row("count", all.stream().map(each -> Text.count(each.getTotalCount())).toList())
+        .row("mean, ms", all.stream().map(each -> Text.millis(each.getMean())).toList())
+        .row("max, ms", all.stream().map(each -> Text.millis(each.getMaxValue())).toList());
+    for (BigDecimal percentile : supported(all.stream().mapToLong(Histogram::getTotalCount).max().orElse(0))) {
+      table.row("p" + percentile.toPlainString() + ", ms",
+          all.stream().map(each -> percentile(each, percentile.doubleValue())).toList());
     }
+    return table;
   }
 
-  /// Points up to the highest percentile that has ten samples beyond it.
+  /// The percentiles that have ten of so many samples beyond them.
+  private static List<BigDecimal> supported(long count) {
+    return PERCENTILES.stream().filter(each -> LatencySummary.supports(count, each.doubleValue() / 100)).toList();
+  }
+
   private static List<LineChart.Point> curve(Histogram histogram) {
-    double nines = Math.min(MAX_NINES, Math.log10(histogram.getTotalCount() / 10.0));
     List<LineChart.Point> points = new ArrayList<>();
-    for (int step = 0; step <= nines * STEPS_PER_NINE; step++) {
-      double x = step / STEPS_PER_NINE;
-      double percentile = 100 * (1 - Math.pow(10, -x));
-      points.add(LineChart.Point.of(x, Math.max(1e-6, histogram.getValueAtPercentile(percentile) / 1e6)));
+    for (BigDecimal percentile : supported(histogram.getTotalCount())) {
+      double nines = 2 - Math.log10(BigDecimal.valueOf(100).subtract(percentile).doubleValue());
+      double millis = Math.max(1e-6, histogram.getValueAtPercentile(percentile.doubleValue()) / 1e6);
+      points.add(LineChart.Point.of(nines, millis, FIRST_PERCENTILE_ROW + points.size()));
     }
     return points;
   }

@@ -32,7 +32,7 @@ public final class MicroPage {
   private static final double NAME_GAP = 16;
 
   private final MicroRun run;
-  private final Figures figures = new Figures(false);
+  private final Figures figures = new Figures(WHISKERS);
 
   private MicroPage(MicroRun run) {
     this.run = run;
@@ -52,10 +52,8 @@ public final class MicroPage {
   public static SequencedMap<String, String> figuresWithData(MicroRun run, @Nullable ColumnWidth column) {
     MicroPage page = new MicroPage(run);
     String ignored = page.charts();
-    List<String> source = new ArrayList<>(List.of("Rumbench run " + run.id() + "."));
-    source.addAll(new MicroAnswer(run).warnings());
     SequencedMap<String, String> files = page.figures.files(column);
-    files.putAll(page.figures.companions(WHISKERS, String.join(" ", source)));
+    files.putAll(page.figures.companions());
     return files;
   }
 
@@ -81,11 +79,12 @@ public final class MicroPage {
   }
 
   private String charts() {
-    return MicroGroup.of(run).stream().map(this::chart)
+    String conditions = ("Rumbench run " + run.id() + ". " + String.join(" ", new MicroAnswer(run).warnings())).strip();
+    return MicroGroup.of(run).stream().map(group -> chart(group, conditions))
         .collect(Collectors.joining("", "<div class=\"pair\">\n", "</div>\n"));
   }
 
-  private String chart(MicroGroup group) {
+  private String chart(MicroGroup group, String conditions) {
     MicroResult first = group.results().getFirst();
     List<BarCard.Bar> bars = new ArrayList<>();
     Table table = new Table(first.benchmark(), List.of("of", first.unit(), "each fork", "other results of JMH"));
@@ -101,7 +100,7 @@ public final class MicroPage {
     double nameWidth = bars.stream().mapToDouble(bar -> 1.1 * Text.width(bar.design()) + NAME_GAP).max().orElse(0);
     String unit = first.unit() + (first.isRate() ? ", higher is better" : ", lower is better");
     BarCard card = new BarCard(group.title(), unit, nameWidth, bars);
-    return figures.half(group.title(), "", List.of(), new AnswerPicture.Alone(card), table);
+    return figures.half(group.title(), conditions, "", List.of(), new AnswerPicture.Alone(card), table);
   }
 
   private List<String> designs() {

@@ -1,7 +1,6 @@
 package org.rumbench.report;
 
 import java.io.IOException;
-import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,8 +18,6 @@ import org.rumbench.analysis.answer.PairedFinding;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.answer.TailSimulation;
-import org.rumbench.analysis.metric.CellSummary;
-import org.rumbench.analysis.metric.PreparedMetrics;
 import org.rumbench.analysis.statistics.MedianInterval;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.report.draw.ColumnWidth;
@@ -31,13 +28,11 @@ import org.rumbench.report.draw.Text;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencySummary;
-import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunFiles;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
 import org.rumbench.result.TimelineRow;
-import org.rumbench.result.VariantCells;
 
 /// The page of one run: self-contained, readable without a network, a pure function of what was stored.
 public final class ReportPage {
@@ -74,7 +69,7 @@ public final class ReportPage {
 
   private static String render(StoredRun run, List<StudyView> studies, RawFiles files, String siteLinks)
       throws IOException {
-    return render(run.record(), View.of(run.record(), run.timeline(), histograms(run), files.timeline()), studies,
+    return render(run.record(), View.of(run.record(), run.timeline(), histograms(run)), studies,
         new Extras(TailOverTime.of(run), DepartureSection.html(run), files, siteLinks, TailSimulation.of(run)));
   }
 
@@ -125,11 +120,7 @@ public final class ReportPage {
       throws IOException {
     Figures figures = drawn(run, studies);
     SequencedMap<String, String> files = figures.files(column);
-    String conditions = new Subtitle(VariantCells.defaults(run.record())).sentences();
-    files.putAll(figures.companions(whiskers(run.record()), conditions + PreparedMetrics.sentence(run.record())
-        + " Rumbench run " + run.record().id()
-        + (run.record().cells().stream().anyMatch(Cell::hasEmulatedDisk) ? ", on an emulated disk" : "")
-        + (run.record().cells().stream().anyMatch(Cell::isSimulated) ? ", simulated." : ".")));
+    files.putAll(figures.companions());
     return new Export(files, figures.answer());
   }
 
@@ -144,17 +135,6 @@ public final class ReportPage {
     String ignored = render(
         run.record(), view, studies, new Extras(TailOverTime.of(run), "", RawFiles.NONE, "", TailSimulation.of(run)));
     return view.figures();
-  }
-
-  private static String whiskers(RunRecord run) {
-    if (run.experiment().repeats() == 1) {
-      return "Whiskers are 99 % confidence intervals from one repeat.";
-    }
-    return "Values are medians of " + repeats(run) + " repeats. Whiskers are "
-        + (run.experiment().repeats() < MedianInterval.FEWEST
-            ? "their range."
-            : "a confidence interval of at least 95 %, or the range where fewer than " + MedianInterval.FEWEST
-                + " count.");
   }
 
   /// `whole` has the variants too, which `view` leaves out.
@@ -315,7 +295,7 @@ public final class ReportPage {
   private static Set<String> badges(RunRecord run) {
     Set<String> badges = new TreeSet<>();
     badges.add("page cache " + run.provenance().cache().name().toLowerCase(Locale.ROOT));
-    badges.add("repeats " + repeats(run));
+    badges.add("repeats " + Conditions.repeats(run));
     for (Cell cell : run.cells()) {
       badges.add("target " + cell.target());
       badges.add("durability " + cell.durability());
@@ -333,20 +313,6 @@ public final class ReportPage {
       badges.add("source tree had uncommitted changes");
     }
     return badges;
-  }
-
-  /// Repeats as measured; where some are missing, out of how many.
-  private static String repeats(RunRecord run) {
-    IntSummaryStatistics measured = CellSummary.of(run).stream()
-        .filter(summary -> !summary.marks().contains(MarkKind.NOT_APPLICABLE))
-        .mapToInt(summary -> summary.measured().size())
-        .summaryStatistics();
-    int planned = run.experiment().repeats();
-    if (measured.getCount() == 0 || measured.getMin() == planned) {
-      return Integer.toString(planned);
-    }
-    return (measured.getMin() == measured.getMax() ? "" : measured.getMin() + " to ") + measured.getMax() + " of "
-        + planned;
   }
 
   private static String term(String name, String meaning) {

@@ -183,7 +183,7 @@ final class StudySection {
   static String curves(
       View view, StudyView.Curves curves, List<CellSummary> drawn, List<Metric> metrics, boolean isWide,
       List<DroppedRounds> dropped) {
-    Table data = new Table(curves.title(), List.of("design", curves.xTitle(), curves.yUnit()));
+    CurveTable data = new CurveTable(curves);
     boolean hasMarkers = curves.lines().stream().allMatch(line -> line.isForecast() || line.points().size() <= MOST_MARKERS);
     List<String> designs = curves.lines().stream().filter(line -> !line.isForecast()).map(StudyView.Line::design).toList();
     List<LineChart.Series> series = new ArrayList<>();
@@ -192,15 +192,14 @@ final class StudySection {
       List<LineChart.Point> points = new ArrayList<>();
       line.points().forEach((x, y) -> {
         if (!curves.isLogY() || y.median() > 0) {
-          points.add(new LineChart.Point(x, y.median(), y.low(), y.high(), ""));
-          data.row(line.name(), List.of(Text.number(x), Text.number(y.median())));
+          points.add(new LineChart.Point(x, y.median(), y.low(), y.high(), "", data.row(x)));
         }
       });
       if (!points.isEmpty()) {
         String style =
             line.isForecast() ? view.style(line.design()) + " forecast" : style(view, designs, curves.lines().indexOf(line));
         boolean isMeasured = !line.isForecast() && !line.design().equals(StudyView.Line.TARGET);
-        series.add(new LineChart.Series(line.name(), style, hasMarkers && isMeasured, points));
+        series.add(new LineChart.Series(line.name(), style, hasMarkers && isMeasured, points, data.column(line)));
         if (line.isForecast()) {
           ends.put(line.design(), new LineChart.End(line.design(), series.getLast()));
         }
@@ -214,7 +213,7 @@ final class StudySection {
     boolean ticksHaveUnits = ticks.stream().allMatch(tick -> tick.label().matches("[\\d.]+ \\p{L}+"));
     String xTitle = ticksHaveUnits ? curves.xTitle().replaceFirst(", [^,]*$", "") : curves.xTitle();
     LineChart chart = new LineChart(curves.title(),
-        new LineChart.Axis(xTitle, ticks, curves.isLogX(), LineChart.Points.EXACT, "value"),
+        new LineChart.Axis(xTitle, ticks, curves.isLogX(), LineChart.Points.EXACT),
         axis(curves.title(), curves.yUnit()) + (curves.isLogY() ? " (log)" : ""), curves.isLogY(), series,
         List.copyOf(ends.values()), dropped);
     if (series.isEmpty()) {
@@ -227,8 +226,8 @@ final class StudySection {
     }
     List<Figures.Key> legend = WarningLegend.append(keys, drawn, metrics);
     return isWide
-        ? view.figures().wide(curves.title(), legend, chart, view.isLarge() ? null : data)
-        : view.figures().half(curves.title(), "", legend, chart, data);
+        ? view.figures().wide(curves.title(), view.conditions().of(drawn), legend, chart, data.table())
+        : view.figures().half(curves.title(), view.conditions().of(drawn), "", legend, chart, data.table());
   }
 
   /// A single point has no line, so neither has its key.
@@ -264,7 +263,8 @@ final class StudySection {
     List<Figures.Key> legend = parts.stream().map(part -> new Figures.Key("bar " + style.apply(part), part)).toList();
     return parts.isEmpty()
         ? ""
-        : view.figures().wide(stacks.title(), WarningLegend.append(legend, view.summaries(), metrics),
+        : view.figures().wide(stacks.title(), view.conditionsOfAll(),
+            WarningLegend.append(legend, view.summaries(), metrics),
             new BarChart(stacks.title(), stacks.unit().matches("[^ ]{1,5}") ? axis(stacks.title(), stacks.unit()) : stacks.unit(), bars), data);
   }
 }

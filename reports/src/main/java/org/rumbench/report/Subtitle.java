@@ -3,9 +3,12 @@ package org.rumbench.report;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -21,6 +24,7 @@ import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerSection;
+import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.Workload;
@@ -33,11 +37,30 @@ final class Subtitle {
   private final RunRecord run;
   private final List<Cell> cells;
   private final Optional<Metric> budget;
+  /// Whether the cells only aged a store for others, of which alone the plan speaks.
+  private final boolean isOfAgeing;
+  private final boolean isOfAllPoints;
 
   Subtitle(RunRecord run) {
+    this(run, run.cells());
+  }
+
+  /// Of some cells of the run.
+  Subtitle(RunRecord run, List<Cell> drawn) {
     this.run = run;
-    this.cells = run.cells().stream().filter(cell -> !cell.phases().isEmpty() && !AgedStore.isAgeing(cell)).toList();
+    this.isOfAgeing = !drawn.isEmpty() && drawn.stream().allMatch(AgedStore::isAgeing)
+        && run.cells().stream().anyMatch(AgedStore::isPrepared);
+    this.cells = isOfAgeing ? drawn : workloadCells(drawn);
+    this.isOfAllPoints = points(cells).containsAll(points(workloadCells(run.cells())));
     this.budget = MetricCatalogue.of(run).stream().filter(metric -> metric.key().equals("memory.budget")).findFirst();
+  }
+
+  private static List<Cell> workloadCells(List<Cell> cells) {
+    return cells.stream().filter(cell -> !cell.phases().isEmpty() && !AgedStore.isAgeing(cell)).toList();
+  }
+
+  private static Set<Map<String, String>> points(List<Cell> cells) {
+    return cells.stream().map(Cell::sweep).collect(Collectors.toSet());
   }
 
   /// The line of a page.
@@ -52,6 +75,9 @@ final class Subtitle {
   }
 
   private List<String> parts() {
+    if (isOfAgeing) {
+      return List.of("100 % overwrites, unsynced, which aged the store", records(), memory(), targets());
+    }
     return Stream.of(planned("workload").orElseGet(this::workloads) + ownMixes(),
         planned("records").orElseGet(this::records), memory(),
         planned("target").orElseGet(this::targets), chosenPoints()).filter(part -> !part.isEmpty()).toList();
@@ -75,10 +101,27 @@ final class Subtitle {
         .map(line -> plain("workload", line)).distinct().toList();
     List<String> specs = cells.stream().map(cell -> cell.workload().spec()).distinct().sorted()
         .map(spec -> spec.matches("[a-f]") ? "YCSB " + spec.toUpperCase(Locale.ROOT) : spec).toList();
-    if (mixes.size() == 1 || (mixes.size() > 1 && specs.size() == 1)) {
+    if (mixes.size() == 1 || (mixes.size() > 1 && specs.size() == 1 && isOfAllPoints)) {
       return mixes.getFirst() + (mixes.size() == 1 ? "" : ", at the first point");
     }
-    return specs.isEmpty() ? "" : "based on " + Names.list(specs).replaceAll("(?<=[A-F](,| and) )YCSB ", "");
+    return specs.isEmpty()
+        ? ""
+        : "based on " + Names.list(specs).replaceAll("(?<=[A-F](,| and) )YCSB ", "") + countedMix();
+  }
+
+  /// The operations of one point among several, because the plan's line on it cannot be told from the others.
+  private String countedMix() {
+    Map<String, Long> counts = cells.stream().flatMap(cell -> cell.phases().stream()).filter(Phase::isMeasured)
+        .flatMap(phase -> phase.operations().stream()).filter(count -> count.successful() > 0)
+        .collect(Collectors.toMap(OperationCount::operation, OperationCount::successful, Long::sum, TreeMap::new));
+    double total = counts.values().stream().mapToLong(Long::longValue).sum();
+    if (isOfAllPoints || points(cells).size() > 1 || counts.isEmpty()) {
+      return "";
+    }
+    return counts.entrySet().stream()
+        .map(each -> Units.number(Math.rint(1e4 * each.getValue() / total) / 100) + " % "
+            + each.getKey().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .collect(Collectors.joining(", ", ", with ", " counted"));
   }
 
   /// The phases that do not run the workload's operations.
@@ -146,11 +189,13 @@ final class Subtitle {
         : PlanWords.plain(quorums.getFirst());
   }
 
-  /// The question may name more points than were run.
+  /// The question may name more points than were run or drawn.
   private String chosenPoints() {
+    Set<Map<String, String>> points = points(cells);
     List<String> names = CellSummary.of(run).stream().filter(each -> !AgedStore.isAgeing(each.shown()))
+        .filter(each -> isOfAllPoints || points.contains(each.sweep()))
         .map(CellSummary::pointName).distinct().toList();
-    boolean areChosen = !run.provenance().configuration().getOrDefault("points", "").isBlank();
+    boolean areChosen = !isOfAllPoints || !run.provenance().configuration().getOrDefault("points", "").isBlank();
     return areChosen && !names.isEmpty() && names.size() <= Names.MAX_NAMED ? "only " + String.join(", ", names) : "";
   }
 

@@ -10,7 +10,10 @@ import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToIntBiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
@@ -56,8 +59,8 @@ record SweepCurve(
         .orElse(view.points().stream().map(point -> point.getOrDefault(key, "")).distinct().toList());
     SequencedMap<String, List<LineChart.Series>> panels = new LinkedHashMap<>();
     List<Figures.Key> legend = new ArrayList<>();
-    Table table = new Table(metric.spec().heading(), List.of("design", Units.plain(key), "median", "interval",
-        "basis"));
+    Table table = new Table("Median of the repeats",
+        List.of("design", Units.plain(key), metric.spec().heading(), "low", "high", "basis"));
     List<SortedMap<String, String>> variants = others(view, key);
     boolean hasPanels = variants.size() > 1 && variants.size() <= MAX_PANELS && view.designs().size() > 1;
     variants.forEach(others -> panels.put(hasPanels ? label(view, others) : "", new ArrayList<>()));
@@ -73,14 +76,15 @@ record SweepCurve(
           double x = quantities.map(axis -> axis.at(value)).orElse((double) values.indexOf(value));
           OptionalDouble forecast = summary.map(each -> metric.forecast(each.shown())).orElse(OptionalDouble.empty());
           if (forecast.isPresent()) {
-            table.row(name + FORECAST, List.of(value, Text.number(forecast.getAsDouble()), "", ""));
+            table.row(name + FORECAST, List.of(value, Text.number(forecast.getAsDouble()), "–", "–", "–"));
           }
           Optional<Estimate> estimate = summary.filter(each -> !each.warnings(metric).contains(MarkKind.OVERLOADED))
               .flatMap(each -> Uncertainty.of(metric, each));
           if (estimate.isPresent()) {
             Estimate found = estimate.get();
-            points.add(new LineChart.Point(x, found.median(), found.low(), found.high(), ""));
-            table.row(name, List.of(value, Text.number(found.median()), SummarySection.interval(found), found.kind()));
+            table.row(name, Stream.of(List.of(value), AnswerCards.withEnds(estimate), List.of(found.kind()))
+                .flatMap(List::stream).toList());
+            points.add(new LineChart.Point(x, found.median(), found.low(), found.high(), "", table.lastRow()));
           }
         }
         String style = variants.size() == 1 || hasPanels
@@ -117,7 +121,7 @@ record SweepCurve(
   }
 
   /// The lines of all panels.
-  List<LineChart.Series> series() {
+  private List<LineChart.Series> series() {
     return panels.values().stream().flatMap(List::stream).toList();
   }
 
@@ -133,20 +137,24 @@ record SweepCurve(
     return isLog() ? " (log scale)" : "";
   }
 
-  /// The curve as a small chart, whose unit is shown elsewhere.
-  Panels small() {
-    return chart("");
+  /// The curve as a small chart, whose unit is shown elsewhere. `row` enters each point in another table.
+  Panels small(ToIntBiFunction<LineChart.Series, LineChart.Point> row) {
+    return chart("", line -> new LineChart.Series(line.name(), line.style(), line.hasMarkers(), line.points().stream()
+        .map(each -> new LineChart.Point(each.x(), each.y(), each.low(), each.high(), "", row.applyAsInt(line, each)))
+        .toList()));
   }
 
   /// The curve as a chart.
   Panels chart() {
-    return chart(Headlines.title(metric) + (metric.unit().isEmpty() ? "" : ", " + metric.unit()) + scale());
+    return chart(Headlines.title(metric) + (metric.unit().isEmpty() ? "" : ", " + metric.unit()) + scale(),
+        UnaryOperator.identity());
   }
 
-  private Panels chart(String yTitle) {
+  private Panels chart(String yTitle, UnaryOperator<LineChart.Series> line) {
     String label = metric.title() + " over " + axis.title();
     return new Panels(panels.entrySet().stream()
-        .map(each -> new Panels.Panel(each.getKey(), new LineChart(label, axis, yTitle, isLog(), each.getValue())))
+        .map(each -> new Panels.Panel(each.getKey(),
+            new LineChart(label, axis, yTitle, isLog(), each.getValue().stream().map(line).toList())))
         .toList());
   }
 
@@ -160,7 +168,7 @@ record SweepCurve(
     List<Scale.Tick> ticks = new ArrayList<>(List.of(new Scale.Tick(isLog ? low / ratio : low - margin, "")));
     swept.values().keySet().forEach(value -> ticks.add(new Scale.Tick(value, SweepAxis.label(value))));
     ticks.add(new Scale.Tick(isLog ? high * ratio : high + margin, ""));
-    return new LineChart.Axis(swept.title(), ticks, isLog, LineChart.Points.SPREAD, "value");
+    return new LineChart.Axis(swept.title(), ticks, isLog, LineChart.Points.SPREAD);
   }
 
   /// Names lie side by side.
@@ -170,7 +178,7 @@ record SweepCurve(
       ticks.add(new Scale.Tick(i, names.get(i)));
     }
     ticks.add(new Scale.Tick(names.size() - 0.5, ""));
-    return new LineChart.Axis(title, ticks, false, LineChart.Points.APART, "none");
+    return new LineChart.Axis(title, ticks, false, LineChart.Points.APART);
   }
 
   private static List<SortedMap<String, String>> others(View view, String key) {

@@ -27,6 +27,7 @@ final class SweepSection {
         SweepCurve.of(view, key, metric).ifPresent(curve -> choice.add(metric.title(), view.figures().wide(
             metric.spec().heading() + ", over " + Units.plain(key) + "; whiskers: interval or range of the "
                 + "repeats; latencies of overloaded phases are omitted",
+            view.conditionsOf(List.of(metric)),
             WarningLegend.append(curve.legend(), view.summaries(), List.of(metric)), curve.chart(), curve.table())));
       }
       html.append(choice.html());

@@ -2,12 +2,16 @@ package org.rumbench.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.answer.TimeCurves;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.DroppedRounds;
 import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
@@ -23,6 +27,11 @@ final class TimeSection {
       "p50"),
       new Figures.Key("s6 solid", "p99"), new Figures.Key("s11 solid thin", "max"), new Figures.Key("errorkey", "unsuccessful"),
       new Figures.Key("paused", "amplification: dips are deliberate pauses"));
+  private static final List<String> MORE_COLUMNS = List.of("written, MiB", "read, MiB", "space, MiB", "memory, MiB",
+      "backlog, MiB", "stalled, ms", "GC, ms", "events started");
+  private static final int MAX_POINTS = 8;
+  private static final String ONLY_ENDS =
+      "Of so many points, only the first and the last have charts. The raw data has every second of the others.";
 
   /// Seconds by which a phase may end early and its last second still count as whole.
   private static final double TOLERANCE = 0.05;
@@ -57,10 +66,11 @@ final class TimeSection {
 
   private static String html(View view, List<CellSummary> summaries, TimeChart.Axes axes) {
     StringBuilder html = new StringBuilder("<div class=\"pair\">\n");
+    boolean hasCharts = hasCharts(view, summaries.getFirst().sweep());
     for (CellSummary summary : summaries) {
       Cell cell = summary.shown();
       List<TimelineRow> rows = rows(view, cell);
-      if (rows.isEmpty()) {
+      if (rows.isEmpty() || !hasCharts) {
         continue;
       }
       List<DroppedRounds> dropped =
@@ -78,14 +88,23 @@ final class TimeSection {
       html.append(view.figures().half(
           summary.name() + ", repeat " + cell.repeat() + ". Throughput"
               + (cell.events().isEmpty() ? " and latency" : ", latency and background work") + " over time",
-          Svg.design(view.style(summary.design())), legend, chart, view.isLarge() ? null : table(rows, cell)));
+          view.conditions().of(List.of(summary)), Svg.design(view.style(summary.design())), legend, chart,
+          table(rows, cell, view.isLarge())));
     }
-    html.append("</div>\n");
+    html.append("</div>\n").append(Page.paragraph("note", hasCharts ? "" : ONLY_ENDS));
     for (CellSummary summary : summaries) {
       Cell cell = summary.shown();
       html.append(CompactionTable.html(summary.name() + ", repeat " + cell.repeat(), cell.eventTotals()));
     }
     return html.toString();
+  }
+
+  /// A chart with its data takes 20 kB, so a large sweep has them only at its ends.
+  private static boolean hasCharts(View view, SortedMap<String, String> point) {
+    List<SortedMap<String, String>> points =
+        view.points().stream().filter(each -> !timed(view.at(each)).isEmpty()).toList();
+    return !view.isLarge() || points.size() <= MAX_POINTS || point.equals(points.getFirst())
+        || point.equals(points.getLast());
   }
 
   private static List<TimelineRow> rows(View view, Cell cell) {
@@ -109,24 +128,25 @@ final class TimeSection {
     return whole;
   }
 
-  private static Table table(List<TimelineRow> rows, Cell cell) {
-    Table table = new Table("Per second", List.of("second", "phase", "ok op/s", "unsuccessful", "p50, ms", "p99, ms", "max, ms",
-        "written", "read", "space", "memory", "backlog", "stalled, ms", "GC, ms", "events started"));
+  /// With `isBrief` it has only what the chart draws.
+  private static Table table(List<TimelineRow> rows, Cell cell, boolean isBrief) {
+    Table table = new Table("Per second",
+        isBrief ? TimeChart.COLUMNS : Stream.concat(TimeChart.COLUMNS.stream(), MORE_COLUMNS.stream()).toList());
     for (TimelineRow row : rows) {
       long begun = cell.events().stream().map(Event::beginSeconds)
           .filter(begin -> begin >= row.second() && begin < row.second() + 1).count();
       table.row(Long.toString(row.second()), List.of(row.phase(), Text.count(row.okOperations()),
           Text.count(row.notOkOperations()), Text.percentile(row.okOperations(), 0.5, row.p50Nanos()),
           Text.percentile(row.okOperations(), 0.99, row.p99Nanos()),
-          Text.millis(row.maxNanos()), Text.bytes(row.writtenIssuedBytes()), bytes(row.readTransferredBytes()),
-          bytes(row.spaceAllocatedBytes()), bytes(row.memoryBytes()), bytes(row.debtBytes()),
+          Text.millis(row.maxNanos()), mebibytes(row.writtenIssuedBytes()), mebibytes(row.readTransferredBytes()),
+          mebibytes(row.spaceAllocatedBytes()), mebibytes(row.memoryBytes()), mebibytes(row.debtBytes()),
           row.stallMillis() == null ? "–" : Text.number(row.stallMillis()), Text.number(row.gcPauseMillis()),
           cell.eventSums() == null ? Long.toString(begun) : "–"));
     }
     return table;
   }
 
-  private static String bytes(@Nullable Long count) {
-    return count == null ? "–" : Text.bytes(count);
+  private static String mebibytes(@Nullable Long count) {
+    return Text.number(TimeCurves.mebibytes(count));
   }
 }

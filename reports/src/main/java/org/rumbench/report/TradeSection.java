@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
@@ -53,7 +54,8 @@ final class TradeSection {
     List<Figures.Key> legend = new ArrayList<>();
     Table table = new Table(trade.name(),
         List.of("design", "point", trade.x().title() + ", " + trade.x().unit(), trade.y().title() + ", "
-            + trade.y().unit()));
+            + trade.y().unit(), "low", "high"));
+    List<CellSummary> drawn = new ArrayList<>();
     double largest = 0;
     boolean isCurve = false;
     for (String design : view.designs()) {
@@ -65,10 +67,12 @@ final class TradeSection {
         Optional<Estimate> x = summary.flatMap(each -> each.estimate(trade.x()));
         Optional<Estimate> y = summary.flatMap(each -> Uncertainty.of(trade.y(), each));
         if (x.isPresent() && y.isPresent()) {
-          points.add(new LineChart.Point(x.get().median(), y.get().median(), y.get().low(), y.get().high(),
-              String.join(", ", point.values())));
           largest = Math.max(largest, x.get().median());
-          table.row(design, List.of(view.label(point), Text.number(x.get().median()), Text.number(y.get().median())));
+          table.row(design, Stream.concat(Stream.of(view.label(point), Text.number(x.get().median())),
+              AnswerCards.withEnds(y).stream()).toList());
+          points.add(new LineChart.Point(x.get().median(), y.get().median(), y.get().low(), y.get().high(),
+              String.join(", ", point.values()), table.lastRow()));
+          drawn.add(summary.orElseThrow());
         }
       }
       if (!points.isEmpty()) {
@@ -81,9 +85,10 @@ final class TradeSection {
       return;
     }
     LineChart chart = new LineChart(trade.name(), new LineChart.Axis(axisTitle(trade.x()),
-        Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT, "value"), axisTitle(trade.y()), false,
+        Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT), axisTitle(trade.y()), false,
         series);
     choice.add(trade.name(), view.figures().wide(trade.name() + (isCurve ? "; points in the order of the sweep" : ""),
+        view.conditions().of(drawn),
         WarningLegend.append(legend, view.summaries(), List.of(trade.x(), trade.y())), chart, table));
   }
 

@@ -1,6 +1,7 @@
 package org.rumbench.report;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,6 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
-import org.rumbench.result.RunStore;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.result.VariantCells;
 
@@ -28,22 +28,29 @@ import org.rumbench.result.VariantCells;
 /// @param histograms histograms by file name
 /// @param summaries one per design and sweep point
 /// @param figures   what was drawn so far
+/// @param conditions for the captions of charts
 record View(
     RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms, List<CellSummary> summaries,
-    Figures figures) {
+    Figures figures, Conditions conditions) {
   /// Name and style of the floor in charts.
   static final String FLOOR = "floor";
   private static final int MANY = 24;
 
-  static View of(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
-    return of(run, timeline, histograms, RunStore.TIMELINE_FILE);
-  }
-
-  /// The same; charts over time link to `timelineFile` for their data.
-  static View of(RunRecord whole, List<TimelineRow> timeline, Map<String, Histogram> histograms, String timelineFile) {
+  static View of(RunRecord whole, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
     RunRecord run = VariantCells.defaults(whole);
     List<CellSummary> summaries = CellSummary.of(run);
-    return new View(run, timeline, histograms, summaries, new Figures(summaries.size() > MANY, timelineFile));
+    return new View(run, timeline, histograms, summaries, new Figures(Conditions.whiskers(run)), new Conditions(run));
+  }
+
+  /// The conditions of a chart that draws the whole run.
+  String conditionsOfAll() {
+    return conditions.of(summaries);
+  }
+
+  /// The conditions of a chart that draws every value of these metrics.
+  String conditionsOf(Collection<Metric> metrics) {
+    return conditions.of(summaries.stream()
+        .filter(summary -> metrics.stream().anyMatch(metric -> summary.estimate(metric).isPresent())).toList());
   }
 
   /// Style classes of a design, the same in every chart: one for its colour, and one for the design itself, by which

@@ -2,12 +2,13 @@ package org.rumbench.report.draw;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Cards next to and below each other, in as few rows as there is room for, evenly filled.
 ///
 /// @param label meaning of the whole drawing
 /// @param cards at least one
-public record AnswerPicture(String label, List<Card> cards) {
+public record AnswerPicture(String label, List<Card> cards) implements Chart {
   private static final double LEAST_CARD = 250;
   private static final double GAP = 14;
   private static final double HEAD = 46;
@@ -59,7 +60,18 @@ public record AnswerPicture(String label, List<Card> cards) {
     }
   }
 
-  /// Draws it at a width.
+  @Override
+  public List<PlottedValue> values() {
+    return cards.stream().flatMap(card -> card.values().stream().map(each ->
+        new PlottedValue(card.title() + ": " + each.series(), each.x(), each.y(), each.low(), each.high()))).toList();
+  }
+
+  @Override
+  public String whiskers() {
+    return cards.stream().map(Card::whiskers).distinct().collect(Collectors.joining(" ")).strip();
+  }
+
+  @Override
   public Svg draw(double width) {
     double least = cards.stream()
         .mapToDouble(card -> Math.max(card.leastWidth(), TITLE_SCALE * Text.width(card.title()) + PAD + 1))
@@ -112,6 +124,11 @@ public record AnswerPicture(String label, List<Card> cards) {
     @Override
     public List<PlottedValue> values() {
       return card.values();
+    }
+
+    @Override
+    public String whiskers() {
+      return card.whiskers();
     }
   }
 }

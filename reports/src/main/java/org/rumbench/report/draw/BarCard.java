@@ -61,7 +61,7 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
     Svg svg = new Svg(width, height, title);
     Room room = Room.of(width, nameWidth, bars);
     for (int i = 0; i < bars.size(); i++) {
-      draw(svg, bars.get(i), room, ROW * i);
+      draw(svg, heading(), bars.get(i), room, ROW * i);
     }
     return svg;
   }
@@ -106,14 +106,14 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
     }
   }
 
-  /// Draws a bar between its name and its value.
-  public static void draw(Svg svg, Bar bar, Room room, double top) {
+  /// Draws a bar between its name and its value. `heading` begins its tooltip.
+  public static void draw(Svg svg, String heading, Bar bar, Room room, double top) {
     String design = Svg.design(bar.style);
     double names = room.names;
     svg.label("name " + (bar.isFirst ? "first " : "") + design, 0, top + BAR - 2, "start", bar.design, names);
     if (!Double.isNaN(bar.value)) {
       svg.rectangle("small " + bar.style, names, top, Math.max(1, room.length(bar.value)), BAR,
-          bar.design + ": " + bar.text);
+          heading + "\n" + bar.design + ": " + bar.text);
       if (bar.end() > room.largest) {
         svg.label("value " + design, names + room.length(room.largest) - 2, top + BAR - 2, "end", "»");
       }

@@ -17,4 +17,9 @@ public interface Chart {
   default List<PlottedValue> values() {
     return List.of();
   }
+
+  /// A sentence on its whiskers, unless they are the usual interval or range of the repeats.
+  default String whiskers() {
+    return "";
+  }
 }

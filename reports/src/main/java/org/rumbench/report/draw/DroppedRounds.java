@@ -28,6 +28,6 @@ public record DroppedRounds(double beginSeconds, double endSeconds) {
 
   void draw(Svg svg, Scale x, double top, double bottom) {
     double left = x.at(beginSeconds);
-    svg.rectangle("dropped", left, top, x.at(endSeconds) - left, bottom - top, "dropped: the machine was disturbed");
+    svg.rectangle("dropped", left, top, x.at(endSeconds) - left, bottom - top, "");
   }
 }

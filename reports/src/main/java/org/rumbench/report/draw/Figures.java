@@ -7,10 +7,11 @@ import java.util.Locale;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.result.RunStore;
 
 /// The charts of a page: each drawn for wide and for narrow screens, with its legend in the drawing and its data as a
 /// table. Each can be exported as a file.
+///
+/// A chart's `conditions` are sentences on the cells that it draws. They end its caption wherever it is saved.
 public final class Figures {
   private static final double WIDE = 1100;
   private static final double TEXT = 760;
@@ -20,86 +21,94 @@ public final class Figures {
 
   private final SequencedMap<String, Export> exports = new LinkedHashMap<>();
   private final List<String> answer = new ArrayList<>();
-  private final boolean isLarge;
-  private final String timelineFile;
+  private final String whiskers;
   private int count;
 
-  /// With `isLarge` the page has so many figures that narrow screens get the wide drawings, except the first.
-  public Figures(boolean isLarge) {
-    this(isLarge, RunStore.TIMELINE_FILE);
-  }
-
-  /// The same; charts over time link to `timelineFile` for their data.
-  public Figures(boolean isLarge, String timelineFile) {
-    this.timelineFile = timelineFile;
-    this.isLarge = isLarge;
+  /// `whiskers` is a sentence for the captions of charts that do not explain their own.
+  public Figures(String whiskers) {
+    this.whiskers = whiskers;
   }
 
   /// An entry of a legend: a colour class and a name.
   public record Key(String style, String name) {}
 
-  private record Export(String caption, String whiskers, double width, List<Key> legend, Chart drawing) {}
+  private record Export(String caption, double width, List<Key> legend, Chart drawing, @Nullable Table data) {}
 
   /// Returns a full-width figure.
-  public String wide(String caption, List<Key> legend, Chart drawing, @Nullable Table data) {
-    return figure(caption, "", WIDE, legend, drawing, data);
+  public String wide(String title, String conditions, List<Key> legend, Chart drawing, Table data) {
+    return figure(title, conditions, "", WIDE, legend, drawing, data);
   }
 
-  /// Returns a figure of half the width; `style` says which design it is of, and may be empty. Without `data` a link
-  /// leads to the file that has it.
-  public String half(String caption, String style, List<Key> legend, Chart drawing, @Nullable Table data) {
-    return figure(caption, style, HALF, legend, drawing, data);
+  /// Returns a figure of half the width; `style` says which design it is of, and may be empty.
+  public String half(String title, String conditions, String style, List<Key> legend, Chart drawing, Table data) {
+    return figure(title, conditions, style, HALF, legend, drawing, data);
   }
 
-  /// Returns a full-width figure without a caption, which is no file of its own.
-  public String plain(List<Key> legend, Chart drawing, Table data) {
-    return "<figure>\n" + drawings(Legend.above(drawing.draw(WIDE), legend), Legend.above(drawing.draw(NARROW), legend))
-        + data(data) + "</figure>\n";
+  /// Returns a full-width figure that does not show its title, and is no file of its own.
+  public String plain(String title, String conditions, List<Key> legend, Chart drawing, Table data) {
+    return "<figure>\n" + drawings(drawing, legend, WIDE)
+        + data(fileName(title.replace(";", "")), caption(title, conditions, legend, drawing), data) + "</figure>\n";
   }
 
   private String figure(
-      String caption, String style, double width, List<Key> legend, Chart drawing,
-      @Nullable Table data) {
-    Svg wide = Legend.above(drawing.draw(width), legend);
-    keep(caption, caption, width, legend, drawing);
-    return "<figure" + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">\n<figcaption>" + Text.escape(caption)
-        + "</figcaption>\n" + (isLarge && count > 0
-            ? wide.inline("f" + count++) + "\n"
-            : drawings(wide, Legend.above(drawing.draw(NARROW), legend)))
-        + data(data) + "</figure>\n";
+      String title, String conditions, String style, double width, List<Key> legend, Chart drawing, Table data) {
+    String caption = caption(title, conditions, legend, drawing);
+    String name = keep(title, new Export(caption, width, legend, drawing, data));
+    return "<figure" + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">\n<figcaption>" + Text.escape(title)
+        + "</figcaption>\n" + drawings(drawing, legend, width) + data(name, caption, data) + "</figure>\n";
   }
 
-  private String drawings(Svg wide, Svg narrow) {
+  private String drawings(Chart drawing, List<Key> legend, double width) {
     String id = "f" + count++;
+    Svg wide = Legend.above(drawing.draw(width), legend);
+    Svg narrow = Legend.above(drawing.draw(NARROW), legend);
     return "<div class=\"wide\">" + wide.inline(id) + "</div>\n<div class=\"narrow\">" + narrow.inlineLike(wide, id)
         + "</div>\n";
   }
 
-  private String data(@Nullable Table data) {
-    return data == null
-        ? "<p class=\"note data\"><a href=\"./" + Text.escape(timelineFile) + "\">Data of every second</a></p>\n"
-        : "<details class=\"data\"><summary>Data table</summary>\n" + data.unfolded() + "</details>\n";
+  /// The folded table, from which the page's script takes tooltips and CSV, with the name and caption for saving.
+  private static String data(String name, String caption, Table data) {
+    return "<details class=\"data\" data-name=\"" + name + "\" data-caption=\"" + Text.escape(caption)
+        + "\"><summary>Data table</summary>\n" + data.unfolded() + "</details>\n";
+  }
+
+  private String caption(String title, String conditions, List<Key> legend, Chart drawing) {
+    List<String> sentences = new ArrayList<>(List.of(title.replaceFirst("(?<![.?])$", ".")));
+    if (drawing.values().stream().anyMatch(value -> value.low() != null)) {
+      sentences.add(drawing.whiskers().isEmpty() ? whiskers : drawing.whiskers());
+    }
+    legend.stream().filter(key -> key.style.equals(Legend.WARNING)).forEach(key -> sentences.add(key.name + "."));
+    sentences.add(conditions);
+    return String.join(" ", sentences);
   }
 
   /// Registers a chart for export, under a file name made from `name`; `width` is its default in pixels.
-  public void keep(String name, String caption, double width, List<Key> legend, Chart drawing) {
-    keep(name, new Export(caption, "", width, legend, drawing));
+  public void keep(
+      String name, String title, String conditions, double width, List<Key> legend, Chart drawing,
+      @Nullable Table data) {
+    var _ = keep(name, new Export(caption(title, conditions, legend, drawing), width, legend, drawing, data));
   }
 
   /// Registers a card for export.
-  public void keep(String name, List<Key> legend, AnswerPicture.Card card) {
-    keep(name, new Export(card.heading(), card.whiskers(), HALF, legend, new AnswerPicture.Alone(card)));
+  public void keep(String name, String conditions, List<Key> legend, AnswerPicture.Card card, Table data) {
+    keep(name, card.heading(), conditions, HALF, legend, new AnswerPicture.Alone(card), data);
   }
 
-  private void keep(String title, Export export) {
-    String words = title.split("[;.] ", 2)[0].toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.=]+", "-")
-        .replaceAll("^[-.]+|[-.]+$", "");
-    String name = words.isEmpty() ? "figure" : words.substring(0, Math.min(LONGEST_NAME, words.length()));
+  /// Returns its file name, without the suffix.
+  private String keep(String title, Export export) {
+    String name = fileName(title);
     String free = name;
     for (int number = 2; exports.containsKey(free + ".svg"); number++) {
       free = name + "-" + number;
     }
     exports.put(free + ".svg", export);
+    return free;
+  }
+
+  private static String fileName(String title) {
+    String words = title.split("[;.] ", 2)[0].toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.=]+", "-")
+        .replaceAll("^[-.]+|[-.]+$", "");
+    return words.isEmpty() ? "figure" : words.substring(0, Math.min(LONGEST_NAME, words.length()));
   }
 
   /// Counts the chart that was registered last among the few that answer the run's question.
@@ -132,7 +141,8 @@ public final class Figures {
     SequencedMap<String, String> charts = new LinkedHashMap<>();
     exports.forEach((name, export) -> {
       if (isWanted.test(name)) {
-        charts.put(name, embedded(export, "wide", TEXT) + embedded(export, "narrow", NARROW));
+        String data = export.data == null ? "" : data(name.replaceFirst("\\.svg$", ""), export.caption, export.data);
+        charts.put(name, embedded(export, "wide", TEXT) + embedded(export, "narrow", NARROW) + data);
       }
     });
     return charts;
@@ -144,24 +154,14 @@ public final class Figures {
   }
 
   /// For each chart its caption as text, and the values that it plots as CSV, by file name.
-  ///
-  /// @param whiskers a sentence on the whiskers of a chart that does not explain its own
-  /// @param source   sentences on the run
-  public SequencedMap<String, String> companions(String whiskers, String source) {
+  public SequencedMap<String, String> companions() {
     SequencedMap<String, String> files = new LinkedHashMap<>();
     exports.forEach((name, export) -> {
       List<PlottedValue> values = export.drawing.values();
-      List<String> sentences = new ArrayList<>(List.of(export.caption.replaceFirst("(?<![.?])$", ".")));
-      if (values.stream().anyMatch(value -> value.low() != null)) {
-        sentences.add(export.whiskers.isEmpty() ? whiskers : export.whiskers);
-      }
-      export.legend.stream().filter(key -> key.style.equals(Legend.WARNING))
-          .forEach(key -> sentences.add(key.name + "."));
-      sentences.add(source);
       if (!values.isEmpty()) {
         files.put(name.replaceFirst("svg$", "csv"), PlottedValue.csv(values));
       }
-      files.put(name.replaceFirst("svg$", "txt"), String.join(" ", sentences) + "\n");
+      files.put(name.replaceFirst("svg$", "txt"), export.caption + "\n");
     });
     return files;
   }

@@ -145,7 +145,7 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
       Entry entry = row.entries.get(column);
       double middle = left + (column + 0.5) * step;
       svg.rectangle("shade " + entry.shade() + " " + entry.design, left + column * step + 1, top, step - 2, ROW - 2,
-          row.name + ", " + columns.get(column) + ": " + entry.tip);
+          heading() + "\n" + row.name + ", " + columns.get(column) + ": " + entry.tip);
       if (Double.isNaN(entry.value)) {
         drawSmall(svg, "unit " + entry.design, middle, top, step, entry.text);
       } else {

@@ -58,6 +58,8 @@ public record LineChart(
   public enum Points {
     /// Where their values are.
     EXACT,
+    /// The same for percentiles, by their number of nines: 2 is p99.
+    NINES,
     /// Those of one value side by side, so that intervals do not hide each other.
     SPREAD,
     /// Side by side, and without a line between them: values that are names have nothing in between.
@@ -70,14 +72,13 @@ public record LineChart(
   /// @param ticks   marks in order; its ends are the first and the last
   /// @param isLog   whether equal distances are equal ratios
   /// @param points  how points lie on it
-  /// @param reading how a value is said, see [Svg#plot]
-  public record Axis(String title, List<Scale.Tick> ticks, boolean isLog, Points points, String reading) {
+  public record Axis(String title, List<Scale.Tick> ticks, boolean isLog, Points points) {
     /// A name or a percentile, where the axis shows those.
     private Object valueAt(double place) {
       if (points == Points.APART) {
         return ticks.stream().filter(tick -> tick.value() == place).map(Scale.Tick::label).findFirst().orElse("");
       }
-      return reading.equals("percentile") ? 100 * (1 - Math.pow(10, -place)) : place;
+      return points == Points.NINES ? Math.rint(1e8 * (1 - Math.pow(10, -place))) / 1e6 : place;
     }
 
     private Scale scale(double from, double to) {
@@ -88,12 +89,23 @@ public record LineChart(
   }
 
   /// A line: points of x, y and, where known, the ends of an interval.
-  public record Series(String name, String style, boolean hasMarkers, List<Point> points) {}
+  ///
+  /// @param column the heading under which the data table has its values; empty if each point has a whole row
+  public record Series(String name, String style, boolean hasMarkers, List<Point> points, String column) {
+    /// A line of whose points each has a whole row.
+    public Series(String name, String style, boolean hasMarkers, List<Point> points) {
+      this(name, style, hasMarkers, points, "");
+    }
 
-  /// A point with an interval that may be missing and a label that may be empty.
-  public record Point(double x, double y, @Nullable Double low, @Nullable Double high, String label) {
-    public static Point of(double x, double y) {
-      return new Point(x, y, null, null, "");
+    private TableCells cells() {
+      return new TableCells(column, points.stream().map(Point::row).toList());
+    }
+  }
+
+  /// A point with an interval that may be missing, a label that may be empty, and its row in the data table.
+  public record Point(double x, double y, @Nullable Double low, @Nullable Double high, String label, int row) {
+    public static Point of(double x, double y, int row) {
+      return new Point(x, y, null, null, "", row);
     }
 
     private double top() {
@@ -159,7 +171,7 @@ public record LineChart(
     } else {
       svg.horizontalAxis(across, x.ticks, bottom, x.title);
     }
-    svg.plot(across, up, x.reading);
+    svg.plot(up, "");
     if (series.stream().noneMatch(Series::hasMarkers)) {
       svg.shared(across, () -> series.forEach(each -> draw(svg, each, across, up, 0, new ArrayList<>())));
       drawSparseMarkers(svg, across, up);
@@ -222,11 +234,7 @@ public record LineChart(
         svg.line(each.style + " whisker", left, up.at(point.low), left, up.at(point.high));
       }
     }
-    if (x.points != Points.APART) {
-      svg.path("line " + each.style, path, each.name);
-    } else if (each.hasMarkers) {
-      svg.dots(each.style, path, each.name);
-    }
+    svg.path((x.points == Points.APART ? "dots " : "line ") + each.style, path, each.cells());
     if (each.hasMarkers) {
       svg.markers(each.style, path);
       for (int i = 0; i < path.size(); i++) {
@@ -236,7 +244,7 @@ public record LineChart(
         boolean isFree = labels.stream().noneMatch(other -> Math.abs(other[1] - base) < LETTER
             && left < other[0] + Text.width(point.label) + LETTER && other[0] < left + Text.width(point.label) + LETTER);
         if (point.label.equals(RING)) {
-          svg.circle(each.style + " ring", path.get(i)[0], path.get(i)[1], 8, each.name + ", default");
+          svg.circle(each.style + " ring", path.get(i)[0], path.get(i)[1], 8, "");
         } else if (!point.label.isEmpty() && isFree) {
           labels.add(new double[] {left, base});
           svg.label("tick " + Svg.design(each.style), left, base, "start", point.label);

@@ -72,8 +72,7 @@ final class NamedCrosses {
     for (Cross cross : crosses) {
       String style = "marker ends " + cross.design;
       for (double rise : new double[] {ARM, -ARM}) {
-        svg.path(style, List.of(
-            new double[] {cross.x - ARM, cross.y - rise}, new double[] {cross.x + ARM, cross.y + rise}), cross.name);
+        svg.line(style, cross.x - ARM, cross.y - rise, cross.x + ARM, cross.y + rise);
       }
       name(svg, cross);
     }

@@ -30,8 +30,9 @@ public final class Page {
         + "<meta name=\"color-scheme\" content=\"light dark\">\n"
         + "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; "
         + "script-src 'unsafe-inline'; img-src data:\">\n<title>" + Text.escape(title) + "</title>\n<style>\n"
-        + ChartStyle.PAGE + resource("report.css") + style + "</style>\n</head>\n<body>\n" + body + "<script>\n"
-        + resource("report.js") + "</script>\n</body>\n</html>\n";
+        + ChartStyle.PAGE + "</style>\n<style>\n" + resource("report.css") + style + "</style>\n</head>\n<body>\n"
+        + body + "<script>\n" + resource("report.js") + resource("tooltips.js") + resource("saving.js")
+        + "</script>\n</body>\n</html>\n";
   }
 
   /// Returns an open section with a heading and an anchor.

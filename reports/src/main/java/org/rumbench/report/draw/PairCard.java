@@ -33,10 +33,10 @@ public record PairCard(String title, String unit, List<String> points, List<Pair
     String shared = sharedWords();
     for (int i = 0; i < pairs.size(); i++) {
       Pair pair = pairs.get(i);
-      svg.label("value " + Svg.design(pair.after.style()), 0, PAIR * i + BarCard.BAR - 2, "start",
-          pair.design + (shared.isEmpty() ? "" : ", " + shared.strip()));
-      BarCard.draw(svg, without(shared, pair.before), room, PAIR * i + ROW);
-      BarCard.draw(svg, without(shared, pair.after), room, PAIR * i + 2 * ROW);
+      String name = pair.design + (shared.isEmpty() ? "" : ", " + shared.strip());
+      svg.label("value " + Svg.design(pair.after.style()), 0, PAIR * i + BarCard.BAR - 2, "start", name);
+      BarCard.draw(svg, heading() + "\n" + name, without(shared, pair.before), room, PAIR * i + ROW);
+      BarCard.draw(svg, heading() + "\n" + name, without(shared, pair.after), room, PAIR * i + 2 * ROW);
     }
     return svg;
   }

@@ -90,7 +90,7 @@ public record RatioCard(String title, String unit, String whiskers, List<Row> ro
           .label(row.isDecided ? "entry first" : "axis", width, y + 4, "end", row.text);
       if (!Double.isNaN(row.ratio)) {
         svg.line(style, axis.x(row.low), y, axis.x(row.high), y)
-            .circle(style, axis.x(row.ratio), y, 3.5, row.name + ": " + row.text);
+            .circle(style, axis.x(row.ratio), y, 3.5, title + "\n" + row.name + ": " + row.text);
       }
     }
     return svg;

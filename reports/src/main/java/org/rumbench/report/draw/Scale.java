@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Mapping of values to pixels along one axis, with its ticks.
 ///
@@ -18,6 +19,8 @@ public record Scale(double low, double high, double from, double to, boolean isL
   private static final int TICKS = 5;
   /// Labels at 1, 2 and 5 that would be closer give way to those at the powers of ten.
   private static final double MIN_TICK_PIXELS = 15;
+  /// The height of a label.
+  private static final double MIN_LABEL_PIXELS = 12;
 
   /// A mark on an axis.
   public record Tick(double value, String label) {}
@@ -69,7 +72,7 @@ public record Scale(double low, double high, double from, double to, boolean isL
       boolean hasRoom = Math.abs(to - from) * Math.log(2) / Math.log(high / low) >= MIN_TICK_PIXELS;
       List<Tick> all = roundValues(low, high).mapToObj(value -> new Tick(value, label(value))).toList();
       List<Tick> decades = all.stream().filter(tick -> tick.label.matches("[0.]*10*[kM]?")).toList();
-      ticks.addAll(hasRoom || decades.size() < 2 ? all : decades);
+      ticks.addAll(hasRoom || decades.size() < 2 ? all : withTop(decades, all.getLast()));
     } else {
       double step = step(high - low);
       for (double value = Math.ceil(low / step) * step; value <= high + step * 1e-6; value += step) {
@@ -77,6 +80,13 @@ public record Scale(double low, double high, double from, double to, boolean isL
       }
     }
     return ticks;
+  }
+
+  /// No value may lie above the last tick. A power of ten that is too close below it gives way.
+  private List<Tick> withTop(List<Tick> decades, Tick top) {
+    Stream<Tick> below = decades.stream()
+        .filter(tick -> tick.equals(decades.getFirst()) || Math.abs(at(tick.value) - to) >= MIN_LABEL_PIXELS);
+    return decades.contains(top) ? decades : Stream.concat(below, Stream.of(top)).toList();
   }
 
   private static String label(double value) {

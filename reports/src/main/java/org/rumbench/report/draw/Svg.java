@@ -12,8 +12,6 @@ public final class Svg {
   static final double LINE = 14;
   private static final Pattern DESIGN = Pattern.compile("\\bd\\d+\\b");
 
-  private static final Pattern TIP = Pattern.compile("><title>[^<]*</title></[a-z]+>");
-
   private final double width;
   private final double height;
   private final String label;
@@ -63,12 +61,12 @@ public final class Svg {
     return new Svg(width, height + gap + lower.height, label).with(0, 0, this).with(0, height + gap, lower);
   }
 
-  /// Begins the lines of a pair of axes. The page's script reads values back through their scales.
+  /// Begins the lines of a pair of axes. The page's script finds the height of the plot in `y`.
   ///
-  /// @param reading how a value of the horizontal axis is said: `percentile`, `second`, `value`, or `none` for not at all
-  Svg plot(Scale x, Scale y, String reading) {
-    text.append("<g class=\"plot\" data-x=\"").append(x.text()).append("\" data-y=\"").append(y.text())
-        .append("\" data-reading=\"").append(reading).append("\">\n");
+  /// @param context the heading of a column of the data table that every tooltip quotes; may be empty
+  Svg plot(Scale y, String context) {
+    text.append("<g class=\"plot\" data-y=\"").append(y.text())
+        .append(context.isEmpty() ? "" : "\" data-context=\"" + Text.escape(context)).append("\">\n");
     return this;
   }
 
@@ -113,16 +111,6 @@ public final class Svg {
     return this;
   }
 
-  /// Adds invisible points, from which the page's script reads the values of a series without a line.
-  Svg dots(String style, List<double[]> points, String tip) {
-    text.append("<path class=\"dots ").append(style).append("\" d=\"");
-    for (double[] point : points) {
-      text.append('M').append(Text.coordinate(point[0])).append(' ').append(Text.fineCoordinate(point[1])).append("h0");
-    }
-    text.append("\"");
-    return tipped(tip, "path");
-  }
-
   Svg circle(String style, double x, double y, double radius, String tip) {
     text.append("<circle class=\"").append(style).append("\" cx=\"").append(Text.coordinate(x)).append("\" cy=\"")
         .append(Text.coordinate(y)).append("\" r=\"").append(Text.coordinate(radius)).append("\"");
@@ -144,7 +132,7 @@ public final class Svg {
     text.append("<text class=\"").append(style.strip())
         .append(scale < 1 ? "\" transform=\"scale(" + scale + " 1)" : "")
         .append("\" x=\"").append(Text.coordinate(at / scale)).append("\" y=\"")
-        .append(Text.coordinate(y)).append("\" text-anchor=\"").append(anchor).append("\">")
+        .append(Text.coordinate(y)).append(anchor.equals("start") ? "" : "\" text-anchor=\"" + anchor).append("\">")
         .append(Text.escape(label)).append("</text>\n");
     return this;
   }
@@ -174,8 +162,8 @@ public final class Svg {
     };
   }
 
-  /// Draws a line through points.
-  Svg path(String style, List<double[]> points, String tip) {
+  /// Draws a line through points, whose values are in `cells`.
+  Svg path(String style, List<double[]> points, TableCells cells) {
     if (points.isEmpty()) {
       return this;
     }
@@ -185,8 +173,8 @@ public final class Svg {
       text.append(command).append(Text.coordinate(point[0])).append(' ').append(Text.fineCoordinate(point[1]));
       command = 'L';
     }
-    text.append("\"");
-    return tipped(tip, "path");
+    text.append('"').append(cells.attributes()).append("/>\n");
+    return this;
   }
 
   /// Draws a finished path of strokes; `tips` say what each is, separated by bars.
@@ -260,9 +248,12 @@ public final class Svg {
   }
 
   private void scale(Scale scale, List<Scale.Tick> ticks, double bottom) {
+    text.append("<path class=\"grid\" d=\"");
     for (Scale.Tick tick : ticks) {
-      line("grid", scale.at(tick.value()), bottom, scale.at(tick.value()), bottom + 4);
+      text.append('M').append(Text.coordinate(scale.at(tick.value()))).append(' ').append(Text.coordinate(bottom))
+          .append("v4");
     }
+    text.append("\"/>\n");
     line("base", scale.from(), bottom, scale.to(), bottom);
   }
 
@@ -299,8 +290,7 @@ public final class Svg {
     return element("", "", parts.append(text, done, text.length()));
   }
 
-  /// The drawing as a narrow version of another one on the same page: what both share is taken from there, and without
-  /// a pointer there are no tooltips.
+  /// The drawing as a narrow version of another one on the same page: what both share is taken from there.
   String inlineLike(Svg wide, String id) {
     StringBuilder parts = new StringBuilder();
     int done = 0;
@@ -313,7 +303,7 @@ public final class Svg {
           .append(Text.fineCoordinate(own.from() - stretch * other.from())).append(" 0)\"/>\n");
       done = shared.get(i).end;
     }
-    return element("", "", TIP.matcher(parts.append(text, done, text.length())).replaceAll("/>"));
+    return element("", "", parts.append(text, done, text.length()));
   }
 
   /// The drawing as a file that stands alone.

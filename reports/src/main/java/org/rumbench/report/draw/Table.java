@@ -60,6 +60,11 @@ public final class Table {
     return this;
   }
 
+  /// The number of the row that was added last, from 0.
+  public int lastRow() {
+    return rows.size() - 1;
+  }
+
   public boolean isEmpty() {
     return rows.isEmpty();
   }

@@ -79,7 +79,7 @@ public final class Text {
     return fixed(Math.round(value * 10), 10);
   }
 
-  /// A coordinate of a drawing from which a value is read back, to a hundredth.
+  /// The height of a point, to a hundredth.
   static String fineCoordinate(double value) {
     return fixed(Math.round(value * 100), 100);
   }

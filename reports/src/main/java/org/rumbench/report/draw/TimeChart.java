@@ -46,6 +46,14 @@ public record TimeChart(
     }
   }
 
+  private static final String PHASE = "phase";
+  private static final String THROUGHPUT = "throughput, op/s";
+  private static final String P50 = "p50, ms";
+  private static final String P99 = "p99, ms";
+  private static final String MAX = "max, ms";
+  /// The first columns of the data table, which has a row for each of [#rows]: those that the chart draws.
+  public static final List<String> COLUMNS = List.of("second", PHASE, THROUGHPUT, "unsuccessful", P50, P99, MAX);
+
   private static final double LEFT = 78;
   private static final double RIGHT = 12;
   private static final double PANEL = 110;
@@ -57,9 +65,9 @@ public record TimeChart(
   public List<PlottedValue> values() {
     List<PlottedValue> values = new ArrayList<>();
     for (TimelineRow row : whole) {
-      values.add(new PlottedValue("throughput, op/s", middle(row), row.okOperations()));
-      Stream.of(Map.entry("p50, ms", millis(row, 0.5, row.p50Nanos())),
-              Map.entry("p99, ms", millis(row, 0.99, row.p99Nanos())), Map.entry("max, ms", row.maxNanos() / 1e6))
+      values.add(new PlottedValue(THROUGHPUT, middle(row), row.okOperations()));
+      Stream.of(Map.entry(P50, millis(row, 0.5, row.p50Nanos())),
+              Map.entry(P99, millis(row, 0.99, row.p99Nanos())), Map.entry(MAX, row.maxNanos() / 1e6))
           .filter(each -> each.getValue() > 0)
           .forEach(each -> values.add(new PlottedValue(each.getKey(), middle(row), each.getValue())));
     }
@@ -78,9 +86,9 @@ public record TimeChart(
     phases(svg, x, bottom);
     dropped.forEach(band -> band.draw(svg, x, TOP, bottom));
     Scale rate = Scale.linear(axes.peakRate, TOP + PANEL, TOP);
-    svg.verticalAxis(rate, LEFT, width - RIGHT, "throughput, op/s");
-    svg.plot(x, rate, "second")
-        .shared(x, () -> line(svg, whole, x, rate, "line s0", "operations per second", TimelineRow::okOperations)).endPlot();
+    svg.verticalAxis(rate, LEFT, width - RIGHT, THROUGHPUT);
+    svg.plot(rate, PHASE)
+        .shared(x, () -> line(svg, x, rate, "line s0", THROUGHPUT, TimelineRow::okOperations)).endPlot();
     for (TimelineRow row : rows) {
       if (row.notOkOperations() > 0) {
         svg.circle("error", x.at(middle(row)), rate.from() - 3, 3,
@@ -90,10 +98,10 @@ public record TimeChart(
     double latencyTop = TOP + PANEL + GAP;
     Scale latency = Scale.log(axes.leastMillis, axes.greatestMillis, latencyTop + PANEL, latencyTop);
     svg.verticalAxis(latency, LEFT, width - RIGHT, "latency, ms: p50, p99, max");
-    svg.plot(x, latency, "second").shared(x, () -> {
-      line(svg, whole, x, latency, "line s2 solid", "p50, ms", row -> millis(row, 0.5, row.p50Nanos()));
-      line(svg, whole, x, latency, "line s6 solid", "p99, ms", row -> millis(row, 0.99, row.p99Nanos()));
-      line(svg, whole, x, latency, "line s11 solid thin", "max, ms", row -> row.maxNanos() / 1e6);
+    svg.plot(latency, PHASE).shared(x, () -> {
+      line(svg, x, latency, "line s2 solid", P50, row -> millis(row, 0.5, row.p50Nanos()));
+      line(svg, x, latency, "line s6 solid", P99, row -> millis(row, 0.99, row.p99Nanos()));
+      line(svg, x, latency, "line s11 solid thin", MAX, row -> row.maxNanos() / 1e6);
     }).endPlot();
     events(svg, x, lanes, lanesTop);
     return svg.horizontalAxis(x, x.ticks(), bottom, "seconds since the start of the cell");
@@ -120,40 +128,45 @@ public record TimeChart(
       long[] span = spans.computeIfAbsent(row.phase(), key -> new long[] {row.second(), row.second()});
       span[1] = Math.max(span[1], row.second() + 1);
     }
-    boolean isShaded = false;
-    for (Map.Entry<String, long[]> phase : spans.entrySet()) {
-      double left = x.at((double) phase.getValue()[0]);
-      double right = x.at((double) phase.getValue()[1]);
-      if (isShaded) {
-        svg.rectangle("band", left, 0, right - left, bottom, "phase " + phase.getKey());
+    List<String> names = List.copyOf(spans.keySet());
+    List<long[]> seconds = List.copyOf(spans.values());
+    for (int i = 0; i < names.size(); i++) {
+      // Two phases share the second in which they meet. The later one gets it, so that no band covers a name.
+      long end = i + 1 < names.size() ? Math.min(seconds.get(i)[1], seconds.get(i + 1)[0]) : seconds.get(i)[1];
+      double left = x.at((double) seconds.get(i)[0]);
+      double right = x.at((double) end);
+      if (i % 2 == 1) {
+        svg.rectangle("band", left, 0, right - left, bottom, "");
       }
-      String name = PhaseNames.of(phase.getKey());
+      String name = PhaseNames.of(names.get(i));
       if (right - left > Text.width(name)) {
         svg.label("phase", (left + right) / 2, 10, "middle", name);
       }
-      isShaded = !isShaded;
     }
   }
 
-  private void line(
-      Svg svg, List<TimelineRow> rows, Scale x, Scale y, String style, String name,
-      ToDoubleFunction<TimelineRow> figure) {
+  private void line(Svg svg, Scale x, Scale y, String style, String column, ToDoubleFunction<TimelineRow> figure) {
     List<double[]> path = new ArrayList<>();
+    List<Integer> numbers = new ArrayList<>();
     String phase = "";
-    for (TimelineRow row : rows) {
+    int number = 0;
+    for (TimelineRow row : whole) {
+      number += rows.subList(number, rows.size()).indexOf(row);
       double value = figure.applyAsDouble(row);
       // A rate of nothing is a rate; a response time of nothing is none, and leaves a gap.
       boolean isGap = y.isLog() && value <= 0;
       if (!row.phase().equals(phase) || isGap) {
-        svg.path(style + paused(y, phase), path, name);
+        svg.path(style + paused(y, phase), path, new TableCells(column, numbers));
         path = new ArrayList<>();
+        numbers = new ArrayList<>();
         phase = row.phase();
       }
       if (!isGap) {
         path.add(new double[] {x.at(middle(row)), y.at(value)});
+        numbers.add(number);
       }
     }
-    svg.path(style + paused(y, phase), path, name);
+    svg.path(style + paused(y, phase), path, new TableCells(column, numbers));
   }
 
   /// The warm-up waits for background work, so its throughput is grey: the dips are no stalls.

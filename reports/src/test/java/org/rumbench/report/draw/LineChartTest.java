@@ -19,10 +19,10 @@ class LineChartTest {
     List<LineChart.Point> points = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
       ticks.add(new Scale.Tick(i, names.get(i)));
-      points.add(LineChart.Point.of(i, i));
+      points.add(LineChart.Point.of(i, i, 0));
     }
     ticks.add(new Scale.Tick(names.size() - 0.5, ""));
-    String drawn = new LineChart("small", new LineChart.Axis("point", ticks, false, LineChart.Points.APART, "none"), "", false,
+    String drawn = new LineChart("small", new LineChart.Axis("point", ticks, false, LineChart.Points.APART), "", false,
         List.of(new LineChart.Series("bitcask", "s0", true, points))).draw(226, 190).inline("a");
     assertThat(names).allSatisfy(name -> assertThat(drawn).contains(">" + name + "<"));
   }
@@ -32,11 +32,12 @@ class LineChartTest {
   void crossesOnOneSpotAreAllNamedApartAndOffTheLine(double width) {
     List<String> names = List.of("rocksdb-leveled", "rocksdb-blobdb", "leveldb");
     List<LineChart.Series> series = new ArrayList<>(List.of(
-        new LineChart.Series("leveled", "s0 d0", true, List.of(LineChart.Point.of(0, 5), LineChart.Point.of(1, 5)))));
+        new LineChart.Series("leveled", "s0 d0", true,
+            List.of(LineChart.Point.of(0, 5, 0), LineChart.Point.of(1, 5, 0)))));
     names.forEach(name -> series.add(new LineChart.Series(
-        name, "s7 d1", false, List.of(new LineChart.Point(0.1, 5, null, null, LineChart.CROSS)))));
+        name, "s7 d1", false, List.of(new LineChart.Point(0.1, 5, null, null, LineChart.CROSS, 0)))));
     LineChart.Axis axis = new LineChart.Axis("space", List.of(new Scale.Tick(0, "0"), new Scale.Tick(1, "1")), false,
-        LineChart.Points.EXACT, "value");
+        LineChart.Points.EXACT);
     LineChart chart = new LineChart("frontier", axis, "", false, series);
     String drawn = chart.draw(width).inline();
 
@@ -59,9 +60,9 @@ class LineChartTest {
   @Test
   void theLabelsOfLinesThatEndTogetherDoNotOverlap() {
     List<LineChart.Series> lines = Stream.of("bitcask", "wisckey").map(name -> new LineChart.Series(
-        name, "s2 forecast", false, List.of(LineChart.Point.of(0, 10), LineChart.Point.of(1, 2)))).toList();
+        name, "s2 forecast", false, List.of(LineChart.Point.of(0, 10, 0), LineChart.Point.of(1, 2, 0)))).toList();
     LineChart.Axis axis = new LineChart.Axis("data", List.of(new Scale.Tick(0, "0"), new Scale.Tick(1, "1")), false,
-        LineChart.Points.EXACT, "value");
+        LineChart.Points.EXACT);
     String drawn = new LineChart("forecast", axis, "", false, lines,
         lines.stream().map(line -> new LineChart.End(line.name(), line)).toList()).draw(370).inline();
     List<Double> baselines = Pattern.compile("y=\"([\\d.]+)\"[^>]*>(bitcask|wisckey)</text>").matcher(drawn).results()

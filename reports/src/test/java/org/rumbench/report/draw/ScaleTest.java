@@ -27,6 +27,7 @@ class ScaleTest {
 
       assertThat(scale.low()).as("-Dseed=" + seed).isBetween(smallest / 2.5, smallest);
       assertThat(scale.high()).as("-Dseed=" + seed).isBetween(largest, largest * 2.5);
+      assertThat(scale.ticks().getLast().value()).as("-Dseed=" + seed).isEqualTo(scale.high());
       assertThat(scale.ticks()).as("-Dseed=" + seed).hasSizeGreaterThan(1)
           .allMatch(tick -> tick.label().matches("[0.]*[125]0*[kM]?"));
     }

@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
@@ -84,6 +87,24 @@ final class Chromium implements AutoCloseable {
   /// The same for a function that ends by calling its last argument with the value.
   Object askLater(String script, Object... arguments) {
     return Objects.requireNonNull(driver.executeAsyncScript(script, arguments), "the script returned nothing");
+  }
+
+  /// Clicks the element that a script returns, with the mouse.
+  void click(String script) {
+    ((WebElement) ask(script)).click();
+  }
+
+  /// Taps a place of the window with a finger.
+  void tap(double x, double y) {
+    Object _ = driver.executeCdpCommand(
+        "Input.dispatchTouchEvent", Map.of("type", "touchStart", "touchPoints", List.of(Map.of("x", x, "y", y))));
+    Object _ = driver.executeCdpCommand(
+        "Input.dispatchTouchEvent", Map.of("type", "touchEnd", "touchPoints", List.of()));
+  }
+
+  /// Presses a key in the element that has the focus.
+  void press(Keys key) {
+    new Actions(driver).sendKeys(key).perform();
   }
 
   /// What the page complained of since the last call.

@@ -131,6 +131,8 @@ class ReportInBrowserTest {
       }
       var _ = ask("document.querySelectorAll('details:not(.data)').forEach((each) => each.open = true) ?? 0");
       softly.assertThat(ask("cutLabels()")).as(where).isEqualTo(List.of());
+      softly.assertThat(ask("coveredPhases()")).as(where).isEqualTo(List.of());
+      softly.assertThat(ask("unreadable()")).as(where).isEqualTo(List.of());
       softly.assertThat(ask("overlappingLabels()")).as(where).isEqualTo(List.of());
       softly.assertThat(ask("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
           .as(where).isEqualTo(0L);
@@ -169,14 +171,6 @@ class ReportInBrowserTest {
   }
 
   @Test
-  void theSectionBarUnfoldsItsSection() {
-    browser.open(PAGES.get("quickstart"), WIDE, HIGH);
-    String isOpen = "document.querySelector('#method details').open";
-    assertThat(ask(isOpen)).isEqualTo(false);
-    assertThat(ask("document.querySelector('nav a[href=\"#method\"]').click() ?? " + isOpen)).isEqualTo(true);
-  }
-
-  @Test
   void textStandsOutInLightAndDark() {
     try {
       for (String scheme : List.of("light", "dark")) {
@@ -205,30 +199,10 @@ class ReportInBrowserTest {
   }
 
   @Test
-  void designsCanBeChosen() {
+  void theScreenCanBeSaved() {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
-    String shown = "[...document.querySelectorAll('#latency .panel:not([hidden]) .wide path.line')]"
-        + ".filter((line) => getComputedStyle(line).display !== 'none').length";
-    assertThat(ask(shown)).isEqualTo(2L);
-    assertThat(ask("document.querySelector('.designs input').click() ?? " + shown)).isEqualTo(1L);
-    assertThat(ask("document.querySelector('#latency .keyname.d0').dispatchEvent(new MouseEvent('click', {bubbles: true})) && "
-        + shown)).isEqualTo(2L);
-  }
-
-  /// The value under the pointer is that of the table.
-  @Test
-  void valuesShowUnderThePointer() {
-    browser.open(PAGES.get("quickstart"), WIDE, HIGH);
-    assertThat(ask("pointAtP99()")).asString().startsWith("p99\n").contains((String) ask("tableP99()"));
-  }
-
-  @Test
-  void theScreenAndEachChartCanBeSaved() {
-    browser.open(PAGES.get("quickstart"), WIDE, HIGH);
-    String saved = Chromium.SCRIPT + "saved(arguments[0], arguments[arguments.length - 1])";
-    assertThat(browser.askLater(saved, "#answer .save")).asString().startsWith("rumbench.png data:image/png;base64,")
+    String saved = Chromium.SCRIPT + "saved(buttonOf(document.querySelector('#answer'), 'PNG'), arguments[0])";
+    assertThat(browser.askLater(saved)).asString().startsWith("rumbench.png data:image/png;base64,")
         .hasSizeGreaterThan(20_000);
-    assertThat(browser.askLater(saved, "#latency .save")).asString()
-        .startsWith("percentiles-of-read-response-time-phase-run.svg data:image/svg+xml").contains("xmlns");
   }
 }
