@@ -51,8 +51,8 @@ const rowsOf = (element) => [...element.closest("figure").querySelector("table")
   .map((row) => [...row.cells].map((cell) => cell.textContent.trim()));
 
 // Each point of each line, with its height read off the axis, and the cells that the table has for it.
-const pointsIn = (svg) => [...svg.querySelectorAll(".plot [data-rows]")].flatMap((path) => {
-  const [headings, ...rows] = rowsOf(svg);
+const pointsIn = (svg) => pointsOfLines([...svg.querySelectorAll(".plot [data-rows]")], rowsOf(svg));
+const pointsOfLines = (paths, [headings, ...rows]) => paths.flatMap((path) => {
   const numbers = path.dataset.rows.split(" ").map(Number);
   const places = path.getAttribute("d").slice(1).split("L").map((point) => point.split(" ").map(Number));
   return places.map(([x, y], index) => ({
