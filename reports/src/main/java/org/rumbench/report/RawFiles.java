@@ -21,11 +21,6 @@ record RawFiles(RunFiles files) {
         .map(_ -> "<a href=\"./" + Text.escape(address(name)) + "\">" + Text.escape(text) + "</a>");
   }
 
-  /// The address of the file that has the values of every second.
-  String timeline() {
-    return address(files.archive().orElse(RunStore.TIMELINE_FILE));
-  }
-
   private String address(String name) {
     return EnvironmentSection.link(files.folder() + name);
   }

@@ -23,6 +23,7 @@ import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.SiteNavigation;
 import org.rumbench.result.CsvText;
+import org.rumbench.result.RunFiles;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -66,7 +67,8 @@ class ChartControlsTest {
         List.of(new StudyView.Frontier("Writes over space", "space, ×", "writes, ×", dots))));
     Files.writeString(root.resolve("report.html"), ReportPage.render(run, studies));
     Files.writeString(root.resolve("site.html"),
-        ReportPage.renderBeside("sweep.zip", run, studies, new SiteNavigation("./", true)));
+        ReportPage.renderBeside(
+            RunFiles.beside(root.resolve("sweep.zip"), run), run, studies, new SiteNavigation("./", true)));
     exported = ReportPage.figuresWithData(run, studies, null).files();
     browser = new Chromium(root.resolve("profile"));
   }
