@@ -5,7 +5,6 @@ import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
@@ -77,7 +76,15 @@ final class TraceImportFiles {
     partial.toFile().deleteOnExit();
     try {
       try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-        write(sources, Channels.newOutputStream(channel), options);
+        var conversion = new TraceImport(Channels.newOutputStream(channel), options);
+        read(sources, conversion);
+        if (conversion.needsSecondPass()) {
+          UserException.require(sources.stream().allMatch(TraceImportFiles::canBeReadTwice),
+              "later rows decide the lengths of scans with an end key, but a pipe cannot be read twice; give a file");
+          channel.truncate(0);
+          conversion.startSecondPass();
+          read(sources, conversion);
+        }
         channel.force(true);
       }
       Files.move(partial, output, StandardCopyOption.ATOMIC_MOVE);
@@ -86,8 +93,11 @@ final class TraceImportFiles {
     }
   }
 
-  private static void write(List<Path> sources, OutputStream out, ImportOptions options) {
-    var conversion = new TraceImport(out, options);
+  private static boolean canBeReadTwice(Path source) {
+    return !source.equals(STANDARD_INPUT) && Files.isRegularFile(source);
+  }
+
+  private static void read(List<Path> sources, TraceImport conversion) {
     for (int i = 0; i < sources.size(); i++) {
       Path source = sources.get(i);
       String name = source.equals(STANDARD_INPUT) ? "standard input" : source.toString();

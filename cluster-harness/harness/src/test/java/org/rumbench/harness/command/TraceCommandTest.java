@@ -79,6 +79,14 @@ class TraceCommandTest {
   }
 
   @Test
+  void aScanCountsTheOlderRecordsThatLaterRowsName() throws IOException {
+    String printed = convert(0, "op,key,size,end_key\nscan,a,,d\nget,b,5,\ndelete,c,,\nget,d,5,".getBytes(UTF_8));
+
+    assertThat(printed).startsWith(run(0, "trace", "show", file("out"))).contains("only the records that a row names");
+    assertThat(printed).containsPattern("scan.* 2\\b");
+  }
+
+  @Test
   void aBadLineLeavesNoPartialOutput() throws IOException {
     byte[] bad = (MONITOR.repeat(2000) + "oops").getBytes(UTF_8);
     assertThat(convert(2, bad)).hasLineCount(1).contains(file("in") + ", line 8001: ");

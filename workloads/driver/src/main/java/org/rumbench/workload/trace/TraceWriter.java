@@ -152,6 +152,16 @@ public final class TraceWriter {
     return uses[key] == 0 && preloadBytes[key] == Trace.ABSENT;
   }
 
+  /// Whether a key has a record before the replay.
+  public boolean isPreloaded(int key) {
+    return preloadBytes[key] != Trace.ABSENT;
+  }
+
+  /// Whether a key has had a put or a delete.
+  public boolean isWritten(int key) {
+    return key < keys.count() && writtenBytes[key] != UNWRITTEN;
+  }
+
   /// The number of operations on a key so far.
   public int uses(int key) {
     return uses[key];

@@ -62,6 +62,8 @@ final class OperationMapper {
   private final Map<Integer, Map<String, Integer>> hashes = new HashMap<>();
   /// By namespace, the keys that may have a record; kept from the first deletion or scan of a range on.
   private @Nullable Map<Integer, NavigableMap<byte[], Integer>> sortedKeys;
+  /// In a second pass, the keys that the first has preloaded.
+  private @Nullable BitSet olderRecords;
   private long bytesUntilSweep;
   private int fallbackValueBytes = 100;
   private long sourceMicros;
@@ -73,6 +75,28 @@ final class OperationMapper {
   OperationMapper(TraceWriter writer, ImportOptions options) {
     this.writer = writer;
     this.options = options;
+  }
+
+  /// A mapper that knows from the start which records are older than the trace. The same rows give it the same numbers
+  /// for their keys. Only CSV needs it, which has one namespace.
+  OperationMapper secondPass(TraceWriter target) {
+    var second = new OperationMapper(target, options);
+    var older = new BitSet();
+    NavigableMap<byte[], Integer> sorted = new TreeMap<>(Arrays::compareUnsigned);
+    for (int each = 0; each < writer.keyCount(); each++) {
+      if (writer.isPreloaded(each)) {
+        older.set(each);
+        sorted.put(writer.keyBytes(each), each);
+      }
+    }
+    second.olderRecords = older;
+    second.sortedKeys = new TreeMap<>(Map.of(0, sorted));
+    return second;
+  }
+
+  /// Whether the lengths of scans depend on later rows, so that [#finish] has not completed the trace.
+  boolean needsSecondPass() {
+    return olderRecords == null && rangeScans.isOutdated();
   }
 
   /// Counts operations under the source's name for them.
@@ -216,7 +240,7 @@ final class OperationMapper {
   void hit(int valueBytes) {
     scanStarts.remove(key);
     if (isUnnamed()) {
-      rangeScans.onPreload(key, writer);
+      rangeScans.onOlderRecord();
       preload(valueBytes);
     } else if (!isStored()) {
       note("differs: recorded hit that misses in the replay");
@@ -408,7 +432,11 @@ final class OperationMapper {
     byte[] first = Arrays.copyOf(keyBytes, encode(namespace, bytes, from, fromEnd));
     byte[] end = Arrays.copyOf(keyBytes, encode(namespace, bytes, to, toEnd));
     NavigableMap<byte[], Integer> keys = Objects.requireNonNull(sortedKeys().get(namespace));
-    int count = rangeScans.count(keys, first, end, limit, each -> writer.valueBytes(each, nowMicros()) != Trace.ABSENT);
+    int count = rangeScans.count(keys, first, end, limit, this::isLive);
+    if (olderRecords != null) {
+      note("warning: the source had records before the trace, but a scan with an end key counts only the records that "
+          + "a row names, so scans may be too short (a column scan_length gives their lengths)");
+    }
     note(count == 0 ? "mapped: scan of a range without a known record to a scan of 1 record"
         : "mapped: end key of a scan to the number of known records before it");
     key = start;
@@ -418,6 +446,12 @@ final class OperationMapper {
     if (isUnnamed) {
       rangeStarts.add(key);
     }
+  }
+
+  private boolean isLive(int number) {
+    return olderRecords != null && !writer.isWritten(number)
+        ? olderRecords.get(number)
+        : writer.valueBytes(number, nowMicros()) != Trace.ABSENT;
   }
 
   /// A scan in a source whose clients start at a record.
@@ -479,7 +513,6 @@ final class OperationMapper {
 
   private void assumeExists() {
     if (isUnknown()) {
-      rangeScans.onPreload(key, writer);
       preloadUnsized();
     }
     scanStarts.remove(key);
@@ -487,6 +520,7 @@ final class OperationMapper {
   }
 
   private void preloadUnsized() {
+    rangeScans.onOlderRecord();
     preload(0);
     isUnsized[key] = true;
     isAssumed[key] = true;
@@ -494,6 +528,7 @@ final class OperationMapper {
 
   /// Takes back the record that was assumed for a start key.
   private void makePosition(String reason) {
+    rangeScans.onOlderRecord();
     writer.cancelPreload(key);
     scanStarts.remove(key);
     isUnsized[key] = false;
@@ -545,8 +580,11 @@ final class OperationMapper {
       throw new IllegalArgumentException(fileName + ": no get, put, delete or scan"
           + (options.sample() < 1 ? " in the sample; raise --sample" : " to import"));
     }
-    rangeScans.finish(fileName);
     resolveScanStarts();
+    if (needsSecondPass()) {
+      return;
+    }
+    rangeScans.finish(fileName);
     if (options.sample() < 1 && sourceOperations.keySet().stream().anyMatch(SCAN_NAME.asMatchPredicate())) {
       note("warning: a sample keeps a scan only with its start key, and at its full length, so the number and the "
           + "cost of scans are unreliable");

@@ -6,17 +6,15 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.rumbench.workload.trace.TraceWriter;
 
-/// Counts the records of scans that have an end key. An import has one pass, so it knows only the records that earlier
-/// rows have shown. Where the trace proves such a count wrong, it throws an [IllegalArgumentException].
+/// Counts the records of scans that have an end key. A range that cannot be counted is an
+/// [IllegalArgumentException].
 final class RangeScans {
   private static final String REMEDY = "; give the records of each scan in a column scan_length";
-  private static final String REMEDY_OR_RECORDS = REMEDY + ", or begin the file with a get of each record";
 
-  /// The ranges in which a further record would have made a scan longer.
-  private final KeyRanges counted = new KeyRanges();
+  private boolean hasCounted;
   private boolean hasFoundRecord;
+  private boolean isOutdated;
 
   /// The live records from `first` up to, but without, `end`; at most `limit`. It removes the dead keys that it meets
   /// from `keys`, so its time is proportional to the result.
@@ -40,9 +38,7 @@ final class RangeScans {
       throw new IllegalArgumentException(
           "the range has more than " + ImportOptions.MAX_SCAN_LENGTH + " records; split it into several scans");
     }
-    if (count < limit) {
-      counted.add(first, end);
-    }
+    hasCounted = true;
     hasFoundRecord |= count > 0;
     return count;
   }
@@ -67,18 +63,20 @@ final class RangeScans {
         .count();
   }
 
-  /// A key has turned out to have had a record since before the trace began.
-  void onPreload(int key, TraceWriter writer) {
-    if (!counted.isEmpty() && counted.contains(writer.keyBytes(key))) {
-      throw new IllegalArgumentException("this record lies in the range of an earlier scan, whose length is therefore "
-          + "unknown" + REMEDY_OR_RECORDS);
-    }
+  /// A row has shown that a key had, or lacked, a record before the trace began.
+  void onOlderRecord() {
+    isOutdated |= hasCounted;
+  }
+
+  /// Whether a count may be wrong for lack of what a later row has shown.
+  boolean isOutdated() {
+    return isOutdated;
   }
 
   void finish(String fileName) {
-    if (!counted.isEmpty() && !hasFoundRecord) {
-      throw new IllegalArgumentException(fileName + ": no scan with an end key covers a record of an earlier row, so "
-          + "their lengths are unknown" + REMEDY_OR_RECORDS);
+    if (hasCounted && !hasFoundRecord) {
+      throw new IllegalArgumentException(fileName + ": no scan with an end key covers a record that a row names, so "
+          + "their lengths are unknown" + REMEDY + ", or begin the file with a get of each record");
     }
   }
 }

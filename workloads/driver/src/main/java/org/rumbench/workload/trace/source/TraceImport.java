@@ -8,13 +8,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.workload.trace.TraceWriter;
 
-/// Converts consecutive files of one format into a trace, in one pass. Bad or unreadable input is an
-/// [IllegalArgumentException] with one line that names the file and the line; the output is then incomplete.
+/// Converts consecutive files of one format into a trace, in one pass unless it [#needsSecondPass]. Bad or unreadable
+/// input is an [IllegalArgumentException] with one line that names the file and the line; the output is then incomplete.
 public final class TraceImport {
   private final OutputStream out;
   private final ImportOptions options;
   private @Nullable OperationMapper mapper;
   private String firstKind = "";
+  /// Null except between the passes.
+  private @Nullable OperationMapper firstPass;
 
   /// Starts an import into `out`, which the caller closes.
   public TraceImport(OutputStream out, ImportOptions options) {
@@ -37,6 +39,17 @@ public final class TraceImport {
     if (isLastFile) {
       target.finish(name);
     }
+  }
+
+  /// Whether the last file has left the trace incomplete, because later rows decide the lengths of earlier scans.
+  public boolean needsSecondPass() {
+    return mapper != null && mapper.needsSecondPass();
+  }
+
+  /// Starts again. The caller empties the output, and then passes the same files to [#read].
+  public void startSecondPass() {
+    firstPass = mapper;
+    mapper = null;
   }
 
   /// The format that an import would detect in an uncompressed file; empty if it would refuse its start.
@@ -64,7 +77,9 @@ public final class TraceImport {
     long tickMicros = options.ignoresTimes() ? 0 : reader.tickMicros();
     String kind = format + (tickMicros == 0 ? " without timestamps" : "");
     if (mapper == null) {
-      mapper = new OperationMapper(new TraceWriter(out, format.toString(), tickMicros), options);
+      var writer = new TraceWriter(out, format.toString(), tickMicros);
+      mapper = firstPass == null ? new OperationMapper(writer, options) : firstPass.secondPass(writer);
+      firstPass = null;
       firstKind = kind;
     } else if (!kind.equals(firstKind)) {
       throw new IllegalArgumentException(

@@ -30,10 +30,20 @@ final class Imports {
   static Trace imported(ImportOptions options, List<? extends InputStream> files) {
     var out = new ByteArrayOutputStream();
     var conversion = new TraceImport(out, options);
+    read(files, conversion);
+    if (conversion.needsSecondPass()) {
+      out.reset();
+      files.forEach(file -> ((ByteArrayInputStream) file).reset());
+      conversion.startSecondPass();
+      read(files, conversion);
+    }
+    return Trace.of(MemorySegment.ofArray(out.toByteArray()));
+  }
+
+  private static void read(List<? extends InputStream> files, TraceImport conversion) {
     for (int i = 0; i < files.size(); i++) {
       conversion.read("file" + (i + 1), files.get(i), i == files.size() - 1);
     }
-    return Trace.of(MemorySegment.ofArray(out.toByteArray()));
   }
 
   /// Entries such as `GET key` and `PUT key 10 ttl 5000`.

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -72,10 +73,6 @@ class RangeScansTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      put,a,1, scan,a,,d get,b,5,        | line 4: this record lies in the range of an earlier scan
-      put,b,1, scan,a,,d get,a,,         | line 4: this record lies in the range of an earlier scan
-      put,b,1, scan,a,,d get,a,5,        | line 4: this record lies in the range of an earlier scan
-      put,a,1, scan,a,,d delete,c,,      | line 4: this record lies in the range of an earlier scan
       scan,a,,c scan,d,,f                | no scan with an end key covers a record
       put,b,1, scan,c,,a                 | line 3: the end key sorts before the start key
       put,950,1, scan,900,,1100          | line 3: the keys of this range end in numbers of unequal length
@@ -85,6 +82,39 @@ class RangeScansTest {
     assertThatThrownBy(() -> imported(HEADER + rows.replace(' ', '\n')))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll(reason, "in a column scan_length");
+  }
+
+  /// Compares the import with a replay of the rows on the records that it preloads.
+  @Test
+  void aScanOverExistingDataHasTheRecordsThatItsReplayFinds() {
+    Seeds.of(200).forEach(seed -> {
+      var random = new SplittableRandom(seed);
+      List<String> rows = new ArrayList<>(List.of("scan,k,,z"));
+      for (int i = 0; i < 60; i++) {
+        int number = random.nextInt(30);
+        String key = random.nextInt(10) == 0 ? key(number) + "/" : key(number);
+        List<String> choices = List.of("get,%s,,", "get,%s,5,", "get,%s,0,", "put,%s,5,", "delete,%s,,", "scan,%s,3,",
+            "scan,%s,," + key(number + random.nextInt(1, 20)));
+        rows.add(choices.get(random.nextInt(choices.size())).formatted(key));
+      }
+      rows.add("get,l,5,");
+      Trace trace = imported(HEADER + String.join("\n", rows));
+
+      var live = new TreeSet<>(preloaded(trace).stream().map(record -> record.split(" ", -1)[0]).toList());
+      List<String> expected = new ArrayList<>();
+      for (String row : rows) {
+        String[] cells = row.split(",", -1);
+        switch (cells[0]) {
+          case "put" -> live.add(cells[1]);
+          case "delete" -> live.remove(cells[1]);
+          case "scan" -> expected.add("SCAN " + cells[1] + " "
+              + (cells[3].isEmpty() ? 3 : Math.max(1, live.subSet(cells[1], cells[3]).size())));
+          default -> {}
+        }
+      }
+      assertThat(scans(trace)).as("seed %d", seed).isEqualTo(expected);
+      assertThat(trace.summary().warnings()).anyMatch(text -> text.contains("scans may be too short"));
+    });
   }
 
   /// Compares the import with a count over a map from each key to its expiry.
