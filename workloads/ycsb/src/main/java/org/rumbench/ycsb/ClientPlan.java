@@ -4,6 +4,7 @@ import static org.rumbench.ycsb.StoreProperties.PREFIX;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.workload.KnownProperties;
+import org.rumbench.workload.RequestDistribution;
 import org.rumbench.workload.WorkloadSpec;
 import site.ycsb.DB;
 import site.ycsb.Workload;
@@ -74,7 +76,7 @@ record ClientPlan(Properties properties, @Nullable WorkloadSpec workload) {
 
   /// The client counts in an `int`, and starts no more threads than it has operations: none for a count of 0.
   private void boundOperations() {
-    if (hasTimeLimit() && !isLoading()) {
+    if (timeLimitMillis() > 0 && !isLoading()) {
       String count = properties.getProperty(OPERATIONS, "0");
       if (count.matches("0+") || (count.matches("[0-9]+") && Double.parseDouble(count) > Integer.MAX_VALUE)) {
         properties.setProperty(OPERATIONS, Integer.toString(Integer.MAX_VALUE));
@@ -131,12 +133,18 @@ record ClientPlan(Properties properties, @Nullable WorkloadSpec workload) {
     }
   }
 
-  /// Names the properties without an effect, if there are any.
+  /// Names the properties without an effect, or with another than in `run`, if there are any.
   Optional<String> notice() {
+    List<String> parts = new ArrayList<>();
     List<String> names = ignored();
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect here");
+    if (!names.isEmpty()) {
+      parts.add(String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect here");
+    }
+    if (workload != null && !isLoading() && workload.requests().distribution() == RequestDistribution.ZIPFIAN_EXACT) {
+      parts.add("the constant 0.99 selects YCSB's scrambled Zipfian, which is less skewed than the Zipf keys that "
+          + "./rumbench run draws for it");
+    }
+    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
   }
 
   /// Another binding may read any property that is not YCSB's.
@@ -155,8 +163,9 @@ record ClientPlan(Properties properties, @Nullable WorkloadSpec workload) {
     return ClientArguments.isLoading(properties);
   }
 
-  boolean hasTimeLimit() {
-    return whole(TIME_LIMIT, 0) > 0;
+  /// 0 without a limit.
+  long timeLimitMillis() {
+    return 1_000L * whole(TIME_LIMIT, 0);
   }
 
   /// The operations, or the inserts of a load, after which the client stops.

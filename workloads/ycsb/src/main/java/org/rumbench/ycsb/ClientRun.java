@@ -96,6 +96,9 @@ final class ClientRun {
   private synchronized int end(Outcomes outcomes) {
     OpenStore.Local local = open == null ? null : open.local();
     boolean isValid = outcomes.isValid(plan);
+    if (local != null && plan.isLoading() && outcomes.succeeded() < plan.operations()) {
+      LastLoad.writePartial(local.directory(), properties, outcomes.succeeded());
+    }
     try {
       if (isValid && open != null && local != null && costAtStart != null) {
         StoreCost cost = settled(open.store()).since(costAtStart);

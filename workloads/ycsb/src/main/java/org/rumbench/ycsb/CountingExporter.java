@@ -11,6 +11,7 @@ import site.ycsb.measurements.exporter.MeasurementsExporter;
 /// them anyway, for every binding, and exports them after its clock has stopped. Only its main thread uses this class.
 public final class CountingExporter implements MeasurementsExporter {
   private static final String RETURNED = "Return=";
+  private static final String RUN_TIME = "RunTime(ms)";
 
   /// Static, because the client constructs its exporter by name.
   private static @Nullable Wiring wiring;
@@ -43,6 +44,9 @@ public final class CountingExporter implements MeasurementsExporter {
   @Override
   public void write(String metric, String measurement, long value) throws IOException {
     exporter.write(metric, measurement, value);
+    if (measurement.equals(RUN_TIME)) {
+      outcomes.ranFor(value);
+    }
   }
 
   @Override

@@ -27,6 +27,17 @@ final class LastLoad {
     }
   }
 
+  /// For a load that ended early, as at its time limit. The client inserts the records in the order of their numbers.
+  static void writePartial(Path directory, Properties load, long inserted) {
+    long records = Long.parseLong(load.getProperty("insertstart", "0")) + inserted;
+    if (records > 0) {
+      Properties partial = new Properties();
+      partial.putAll(load);
+      partial.setProperty("recordcount", Long.toString(records));
+      write(directory, partial);
+    }
+  }
+
   /// What to do about a run whose reads miss.
   static String remedy(Path directory, Properties run) {
     Properties load = new Properties();

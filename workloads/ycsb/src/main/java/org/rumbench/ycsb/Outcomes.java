@@ -14,9 +14,12 @@ final class Outcomes {
   private long succeeded;
   private long failed;
   private long missed;
+  private long runMillis;
 
   /// Adds the operations of one name, such as `READ`, that returned a status of this name.
-  void add(String operation, String status, long count) {
+  void add(String name, String status, long count) {
+    // A measurement type such as `hdrhistogram+raw` puts this before the names.
+    String operation = name.replaceFirst("^Hdr", "");
     if (operation.equals("VERIFY")) {
       // These reads have returned OK, but with the wrong bytes.
       if (status.equals(Status.UNEXPECTED_STATE.getName())) {
@@ -34,6 +37,14 @@ final class Outcomes {
     }
   }
 
+  void ranFor(long millis) {
+    runMillis = millis;
+  }
+
+  long succeeded() {
+    return succeeded;
+  }
+
   /// The gets that our binding has sent to the store.
   long gets(boolean isUpdateReading) {
     return byOperation.getOrDefault("READ", 0L) + (isUpdateReading ? byOperation.getOrDefault("UPDATE", 0L) : 0);
@@ -49,7 +60,8 @@ final class Outcomes {
 
   /// A thread of the client gives up at an insert of the load that fails for good, or if its binding does not start.
   private boolean isCutShort(ClientPlan plan) {
-    return !plan.hasTimeLimit() && (plan.isLoading() ? succeeded : succeeded + failed) < plan.operations();
+    boolean isTimeUp = plan.timeLimitMillis() > 0 && runMillis >= plan.timeLimitMillis();
+    return !isTimeUp && (plan.isLoading() ? succeeded : succeeded + failed) < plan.operations();
   }
 
   /// One line on what went wrong, if anything did; `remedyOfMisses` ends it if records were not found.

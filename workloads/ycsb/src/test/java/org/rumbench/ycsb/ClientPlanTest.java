@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.UserException;
 
 /// Goal: what is known to fail or mislead is refused before the client starts, and a run that fails is no result.
@@ -32,7 +33,7 @@ class ClientPlanTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       requestdistribution=zipfian,zipfianconstant=0.2  | -t    | zipfianconstant=0.2 asks for Zipf's law
-      requestdistribution=zipfian,zipfianconstant=0.99 | -t    | add -p requestdistribution=ycsb-compat
+      requestdistribution=zipfian,zipfianconstant=0.9  | -t    | add -p requestdistribution=ycsb-compat
       requestdistribution=zipfian-exact                | -t    | requestdistribution=zipfian-exact asks for
       requestdistribution=zipf                         | -t    | requestdistribution is zipf, not one of
       insertorder=hashed # scattered keys              | -load | do not allow a comment after a value
@@ -81,6 +82,16 @@ class ClientPlanTest {
     assertThat(plan(lines, options).properties()).containsEntry(name, value);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"zipfianconstant=0.99", "zipfian_const=.990"})
+  void theClientsOwnConstantSelectsItsOwnZipfian(String line) throws IOException {
+    ClientPlan plan = plan("insertproportion=0.05,requestdistribution=zipfian," + line, "-t");
+
+    assertThat(plan.properties())
+        .containsAllEntriesOf(plan("insertproportion=0.05,requestdistribution=zipfian", "-t").properties());
+    assertThat(plan.notice().orElseThrow()).contains("less skewed than the Zipf keys that ./rumbench run draws");
+  }
+
   @Test
   void whatHasNoEffectIsNamed() throws IOException {
     String lines = "cassandra.readconsistencylevel=ONE,hotspotopnfraction=0.5,readallfields=false,target=10";
@@ -102,11 +113,13 @@ class ClientPlanTest {
       -load                       | 1000 | 100 | true  | ''
       -load                       | 999  | 1   | false | inserted only 999 of 1,000 records
       -load -p maxexecutiontime=1 | 500  | 0   | true  | inserted only 500 of 1,000 records
+      -load -p maxexecutiontime=9 | 500  | 1   | false | inserted only 500 of 1,000 records
       """)
   void failuresAreNoResult(String options, long succeeded, long failed, boolean isValid, String problem)
       throws IOException {
     ClientPlan plan = plan("", options);
     Outcomes outcomes = new Outcomes();
+    outcomes.ranFor(1_000);
     outcomes.add("INSERT", "OK", succeeded);
     outcomes.add("INSERT", "TIMED_OUT", failed);
 
@@ -115,13 +128,16 @@ class ClientPlanTest {
     assertThat(outcomes.problem(plan, "").orElse("")).contains(problem);
   }
 
-  @Test
-  void aReadOfWrongBytesHasFailed() throws IOException {
+  /// The prefix is that of `measurementtype=hdrhistogram+histogram` and `hdrhistogram+raw`.
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Hdr"})
+  void aReadOfWrongBytesHasFailed(String prefix) throws IOException {
     Outcomes outcomes = new Outcomes();
-    outcomes.add("READ", "OK", 1_000);
-    outcomes.add("VERIFY", "OK", 980);
-    outcomes.add("VERIFY", "UNEXPECTED_STATE", 20);
+    outcomes.add(prefix + "READ", "OK", 1_000);
+    outcomes.add(prefix + "VERIFY", "OK", 980);
+    outcomes.add(prefix + "VERIFY", "UNEXPECTED_STATE", 20);
 
+    assertThat(outcomes.gets(true)).isEqualTo(1_000);
     assertThat(outcomes.problem(plan("", "-t"), "").orElseThrow()).startsWith("20 of 1,000 operations failed");
   }
 }

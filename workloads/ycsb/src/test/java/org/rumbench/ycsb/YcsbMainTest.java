@@ -94,6 +94,28 @@ class YcsbMainTest {
 
   @Test
   @Tag("deep")
+  void missesAfterALoadWithATimeLimitNameTheRecordsThatItInserted() throws Exception {
+    String file = file("recordcount=100000\noperationcount=200\nrumbench.target=engine");
+    Matcher inserted = Pattern.compile("Return=OK, (\\d+)")
+        .matcher(ycsb(0, "-load", file, "-p", "maxexecutiontime=1", "-target", "100", "-threads", "2"));
+    assertThat(inserted.find()).isTrue();
+    String count = "recordcount=" + inserted.group(1);
+
+    assertThat(ycsb(1, "-t", file)).contains("add -p " + count + ",");
+    assertThat(ycsb(0, "-t", file, "-p", count)).doesNotContain("NOT_FOUND");
+  }
+
+  @Test
+  @Tag("deep")
+  void aLoadThatGivesUpBeforeItsTimeLimitHasFailed() throws Exception {
+    String file = file("recordcount=100000\nmaxexecutiontime=300\nrumbench.target=engine\nrumbench.data.limitMiB=12\n"
+        + "rumbench.engine=bitcask");
+
+    assertThat(ycsb(1, "-load", file)).contains("the load inserted only").doesNotContain("measured", "settling");
+  }
+
+  @Test
+  @Tag("deep")
   void aTimeLimitAloneEndsAPacedRunWhoseOutputIsTheClients() throws Exception {
     Process process = new ProcessBuilder(command("-t", "e", "-db", BASIC, "-target", "200",
         "-p", "basicdb.verbose=false", "-p", "operationcount=0", "-p", "maxexecutiontime=1",
