@@ -101,6 +101,11 @@ record ClientPlan(Properties properties, @Nullable WorkloadSpec workload) {
 
   private void checkOutput() {
     var _ = whole("status.interval", 0);
+    var _ = switch (properties.getProperty("measurementtype", "")) {
+      case "timeseries" -> whole("timeseries.granularity", 0);
+      case "histogram", "hdrhistogram+histogram" -> whole("histogram.buckets", 0);
+      default -> 0;
+    };
     // Refuses an unknown type or interval.
     var _ = new Measurements(properties);
     checkDirectory("exportfile", "");

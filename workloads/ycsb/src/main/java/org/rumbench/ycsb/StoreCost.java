@@ -30,7 +30,9 @@ record StoreCost(ByteCounts bytes, long fileReads) {
     boolean isExternal = local.setup().factory().isOutside();
     List<String> parts = new ArrayList<>();
     if (bytes.clientBytes() > 0) {
-      parts.add("write amplification " + Units.number(bytes.writeAmplification()) + " after settling");
+      // One merge may dominate a run that writes little.
+      parts.add("write amplification " + Units.number(bytes.writeAmplification()) + " over "
+          + Units.dataSize((double) bytes.clientBytes()) + " of puts after settling");
     }
     if (gets > 0) {
       // Most external engines do not say why they read.

@@ -51,6 +51,8 @@ class ClientPlanTest {
       workload=Missing                                 | -t    | workload is Missing, but there is no such class
       exporter=java.lang.String                        | -t    | which is no MeasurementsExporter
       measurementtype=hdr                              | -t    | measurementtype=hdr
+      measurementtype=timeseries,timeseries.granularity=1s | -t | timeseries.granularity is '1s'
+      measurementtype=histogram,histogram.buckets=1e3  | -t    | histogram.buckets is '1e3'
       exportfile=missing/out.txt                       | -t    | exportfile needs the directory
       hdrhistogram.fileoutput=true,hdrhistogram.output.path=logs/a- | -t | logs; create it
       ''                              | -db site.ycsb.db.CassandraCQLClient | leave out -db

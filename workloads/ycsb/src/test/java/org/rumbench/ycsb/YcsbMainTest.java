@@ -61,7 +61,7 @@ class YcsbMainTest {
     assertThat(ycsb(0, "-load", file)).doesNotContain("Exception", "made-up-secret").containsSubsequence(
         "rumbench: leveled, single engine in this JVM, durability buffered\n", "opening the store took",
         "Starting test", "[INSERT], Return=OK, 100", "settling the store took", "closing the store took",
-        "rumbench: measured: write amplification 2.", " kB on disk\n");
+        "rumbench: measured: write amplification 2.", " kB of puts after settling, ", " kB on disk\n");
     assertThat(ycsb(0, "-t", file)).contains("[READ], Return=OK, 50", "measured: file reads per get ");
   }
 
@@ -73,7 +73,7 @@ class YcsbMainTest {
 
     assertThat(ycsb(0, "-load", file)).contains("[INSERT], Return=OK, 200",
         "bitcask, cluster of 3 nodes in this JVM, N=3, R=2, W=2, strict quorums, durability buffered\n")
-        .containsPattern("over all replicas: write amplification 3\\.0\\d after settling, 12 MB on disk\n$");
+        .containsPattern("over all replicas: write amplification 3\\.0\\d over .* after settling, 12 MB on disk\n$");
     assertThat(ycsb(0, "-t", file, "-p", "operationcount=100", "-p", "updateproportion=0",
         "-p", "rumbench.cluster.level=all"))
         .contains("R=3, W=3, strict quorums, level all")
