@@ -449,9 +449,10 @@ final class OperationMapper {
   }
 
   private boolean isLive(int number) {
-    return olderRecords != null && !writer.isWritten(number)
-        ? olderRecords.get(number)
-        : writer.valueBytes(number, nowMicros()) != Trace.ABSENT;
+    if (olderRecords != null && !writer.isWritten(number)) {
+      return olderRecords.get(number);
+    }
+    return writer.valueBytes(number, nowMicros()) != Trace.ABSENT;
   }
 
   /// A scan in a source whose clients start at a record.

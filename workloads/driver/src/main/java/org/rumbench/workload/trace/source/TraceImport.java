@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.workload.trace.TraceWriter;
 
 /// Converts consecutive files of one format into a trace, in one pass unless it [#needsSecondPass]. Bad or unreadable
-/// input is an [IllegalArgumentException] with one line that names the file and the line; the output is then incomplete.
+/// input is an [IllegalArgumentException] with one line that names the file and the line; the output is then
+/// incomplete.
 public final class TraceImport {
   private final OutputStream out;
   private final ImportOptions options;
