@@ -4,7 +4,6 @@ import static org.rumbench.ycsb.StoreProperties.PREFIX;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.workload.KnownProperties;
-import org.rumbench.workload.RequestDistribution;
 import org.rumbench.workload.WorkloadSpec;
 import site.ycsb.DB;
 import site.ycsb.Workload;
@@ -138,18 +136,12 @@ record ClientPlan(Properties properties, @Nullable WorkloadSpec workload) {
     }
   }
 
-  /// Names the properties without an effect, or with another than in `run`, if there are any.
+  /// Names the properties without an effect, if there are any.
   Optional<String> notice() {
-    List<String> parts = new ArrayList<>();
     List<String> names = ignored();
-    if (!names.isEmpty()) {
-      parts.add(String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect here");
-    }
-    if (workload != null && !isLoading() && workload.requests().distribution() == RequestDistribution.ZIPFIAN_EXACT) {
-      parts.add("the constant 0.99 selects YCSB's scrambled Zipfian, which is less skewed than the Zipf keys that "
-          + "./rumbench run draws for it");
-    }
-    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect here");
   }
 
   /// Another binding may read any property that is not YCSB's.

@@ -17,7 +17,6 @@ import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.RequestDistribution;
 import org.rumbench.workload.WorkloadSpec;
 import org.rumbench.workload.system.WorkloadFiles;
-import site.ycsb.generator.ZipfianGenerator;
 
 /// A workload on its way through the parser of `run` to the stock CoreWorkload. The client gets the parser's values
 /// instead of the file's text, so both draw from the same distributions.
@@ -72,10 +71,8 @@ final class StockWorkload {
     refuseIf(spec.queue().isScanFromHead(), "scanstart is head, which the stock client lacks", "scanstart=request");
     String cause = List.of("zipfianconstant", "zipfian_const").stream().filter(properties::containsKey).findFirst()
         .orElse("requestdistribution");
-    // In YCSB's forks, the client's own constant selects the client's own distribution.
-    boolean isOwn = properties.getProperty("requestdistribution", "").equalsIgnoreCase("zipfian")
-        && spec.requests().zipfExponent() == ZipfianGenerator.ZIPFIAN_CONSTANT;
-    refuseIf(spec.requests().distribution() == RequestDistribution.ZIPFIAN_EXACT && !isOwn,
+    // Even with an exponent of 0.99, the client's distribution is much flatter than Zipf's law.
+    refuseIf(spec.requests().distribution() == RequestDistribution.ZIPFIAN_EXACT,
         cause + "=" + properties.getProperty(cause) + " asks for Zipf's law, but the stock client has only its own, "
             + "fixed zipfian", "requestdistribution=ycsb-compat");
   }
@@ -96,8 +93,7 @@ final class StockWorkload {
     // A load chooses no keys, but the client would prepare the distribution.
     RequestDistribution distribution =
         ClientArguments.isLoading(properties) ? RequestDistribution.UNIFORM : requests.distribution();
-    boolean isZipfian =
-        distribution == RequestDistribution.YCSB_COMPAT || distribution == RequestDistribution.ZIPFIAN_EXACT;
+    boolean isZipfian = distribution == RequestDistribution.YCSB_COMPAT;
     Map<String, Object> values = new TreeMap<>();
     values.put("recordcount", spec.records());
     values.put("insertstart", spec.insertStart());

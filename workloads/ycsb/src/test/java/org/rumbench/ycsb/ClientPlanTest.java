@@ -33,7 +33,7 @@ class ClientPlanTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       requestdistribution=zipfian,zipfianconstant=0.2  | -t    | zipfianconstant=0.2 asks for Zipf's law
-      requestdistribution=zipfian,zipfianconstant=0.9  | -t    | add -p requestdistribution=ycsb-compat
+      requestdistribution=zipfian,zipfianconstant=0.99 | -t    | add -p requestdistribution=ycsb-compat
       requestdistribution=zipfian-exact                | -t    | requestdistribution=zipfian-exact asks for
       requestdistribution=zipf                         | -t    | requestdistribution is zipf, not one of
       insertorder=hashed # scattered keys              | -load | do not allow a comment after a value
@@ -82,16 +82,6 @@ class ClientPlanTest {
       """)
   void isTranslated(String lines, String options, String name, String value) throws IOException {
     assertThat(plan(lines, options).properties()).containsEntry(name, value);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"zipfianconstant=0.99", "zipfian_const=.990"})
-  void theClientsOwnConstantSelectsItsOwnZipfian(String line) throws IOException {
-    ClientPlan plan = plan("insertproportion=0.05,requestdistribution=zipfian," + line, "-t");
-
-    assertThat(plan.properties())
-        .containsAllEntriesOf(plan("insertproportion=0.05,requestdistribution=zipfian", "-t").properties());
-    assertThat(plan.notice().orElseThrow()).contains("less skewed than the Zipf keys that ./rumbench run draws");
   }
 
   @Test

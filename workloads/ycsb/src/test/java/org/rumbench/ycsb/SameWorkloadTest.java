@@ -49,7 +49,7 @@ class SameWorkloadTest {
   /// Mistakes, and what only `run` can do.
   private static final List<String> REFUSED = List.of(
       "updateproporton=0.5", "insertorder=hashed # scattered", "requestdistribution=zipf",
-      ZIPFIAN + "zipfianconstant=0.2", ZIPFIAN + "zipfian_const=1.2", "requestdistribution=zipfian-exact",
+      ZIPFIAN + "zipfianconstant=0.2", ZIPFIAN + "zipfian_const=0.99", "requestdistribution=zipfian-exact",
       "deleteproportion=0.1", "ttlseconds=60", "fieldcount=0", "updateproportion=1\nwriteallfields=yes");
 
   @TempDir
