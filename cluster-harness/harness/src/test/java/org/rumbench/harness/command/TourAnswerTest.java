@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,5 +36,18 @@ class TourAnswerTest {
     assertThat(answer.contains("Results are for blind updates.")).as(answer).isEqualTo(isBlind);
     assertThat(answer).contains("mean (peak)", "over the amplification phase")
         .doesNotContain("all phases", "any phase");
+  }
+
+  /// An update that writes every field has nothing to read, whatever `workload.update` says.
+  @Test
+  void theAnswerNamesTheUpdatesThatRan() throws IOException {
+    Path file = Files.writeString(directory.resolve("mine.properties"), "recordcount=500\nwriteallfields=true");
+    Path out = directory.resolve("run");
+    PublishedRunTest.assertStatus(0, Path.of("../.."), "run", "tour", "--workload", file.toString(), "--engines",
+        "bitcask", "--set", "workload.update=read-modify-write", "--out", out.toString());
+    StoredRun run = RunStore.load(out);
+
+    assertThat(run.record().cells().getFirst().closedLoop().orElseThrow().updateReads()).isZero();
+    assertThat(RunText.summary(run).replace('\n', ' ')).contains("Results are for blind updates.");
   }
 }

@@ -22,6 +22,7 @@ import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PointSettings;
 import org.rumbench.harness.plan.Rule;
+import org.rumbench.workload.KnownProperties;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RequestDistribution;
@@ -122,7 +123,8 @@ public final class WorkloadSettings {
   /// What `writeallfields` asks for. The parser refuses its other values.
   private static Optional<String> updateMode(Map<String, String> texts) {
     return Optional.ofNullable(texts.get(WRITE_ALL_FIELDS))
-        .map(text -> Boolean.parseBoolean(text.strip()) ? UpdateMode.WHOLE_RECORD : UpdateMode.READ_MODIFY_WRITE)
+        .map(KnownProperties::unquoted)
+        .map(text -> Boolean.parseBoolean(text) ? UpdateMode.WHOLE_RECORD : UpdateMode.READ_MODIFY_WRITE)
         .map(UpdateMode::settingName);
   }
 
