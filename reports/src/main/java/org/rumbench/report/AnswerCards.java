@@ -227,6 +227,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
       case "engine-write", "table-write" -> "file bytes per byte written" + perReplica(view);
       case "cluster-write" -> "file bytes of all replicas per byte written";
       case "cluster-space", "cluster-space-mean" -> "bytes of all replicas per live byte";
+      case "cluster-space-peak" -> "allocated bytes of all replicas per live byte";
       case "cluster-file-reads" -> "file reads of all replicas per get";
       case "stale-reads" -> "% of reads";
       case "file-reads" -> "file reads per get";

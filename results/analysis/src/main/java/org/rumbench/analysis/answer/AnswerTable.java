@@ -147,8 +147,7 @@ public record AnswerTable(
     List<Metric> metrics = fitting(wanted.stream().distinct()
         .filter(metric -> !rivals.measured(metric).isEmpty())
         .toList());
-    Predicate<Metric> hasPeak =
-        metric -> metric.equals(Metric.ENGINE_SPACE_MEAN) && PeakSpace.isMissing(metrics, rivals);
+    Predicate<Metric> hasPeak = metric -> PeakSpace.isMissing(metric, metrics, rivals);
     List<Row> rows = new ArrayList<>();
     for (List<CellSummary> point : rivals.points()) {
       String group = rivals.points().size() > 1 && !rivals.isOfOneDesign()
@@ -209,7 +208,7 @@ public record AnswerTable(
 
   private static Entry rowEntry(Rivals rivals, CellSummary summary, Metric metric, boolean hasPeak) {
     Entry entry = entry(rivals, rivals.source(metric, summary), metric);
-    return hasPeak ? entry.withPeak(rowEntry(rivals, summary, Metric.ENGINE_SPACE_PEAK, false)) : entry;
+    return hasPeak ? entry.withPeak(rowEntry(rivals, summary, PeakSpace.of(metric), false)) : entry;
   }
 
   static Entry entry(Rivals rivals, CellSummary summary, Metric metric) {

@@ -5,8 +5,8 @@ import org.rumbench.analysis.metric.Metric;
 /// What a metric is about, in the order in which findings stand, and the words for it.
 enum Topic {
   CLUSTER_WRITES("the cluster's writes", "Fewest writes", "writes the least", "writes less", "writes %s times as much"),
-  CLUSTER_SPACE("the cluster's disk use", "Least disk use", "needs the least disk", "needs less disk",
-      "needs %s times as much"),
+  CLUSTER_SPACE("the cluster's mean disk use", "Least mean disk use", "needs the least disk on average",
+      "needs less disk on average", "needs %s times as much"),
   CLUSTER_GETS("the cluster's reads per get", "Fewest reads per get", "reads the least per get", "reads less per get",
       "reads %s times as often"),
   WRITES("writes", "Fewest writes", "writes the least", "writes less", "writes %s times as much"),

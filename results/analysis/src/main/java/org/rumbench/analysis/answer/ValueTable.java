@@ -88,7 +88,7 @@ public record ValueTable(List<String> columns, List<Group> groups, List<String> 
       if (entry.peak() == null) {
         fields.add(new Field(List.of(value), "%s", ""));
       } else {
-        Value peak = new Value(Metric.ENGINE_SPACE_PEAK, row.point(), row.name(), entry.peak(), false);
+        Value peak = new Value(PeakSpace.of(metric), row.point(), row.name(), entry.peak(), false);
         fields.add(new Field(List.of(value, peak), "%s (%s)", ""));
       }
     }

@@ -20,7 +20,7 @@ import org.rumbench.result.RunRecord;
 public final class SummaryCsv {
   /// Metrics that are newer than the bounds follow them, because programs may read the file by position.
   private static final List<Metric> AFTER_BOUNDS =
-      List.of(Metric.SCAN_P50, Metric.CLUSTER_FILE_READS, Metric.CLUSTER_SPACE_MEAN);
+      List.of(Metric.SCAN_P50, Metric.CLUSTER_FILE_READS, Metric.CLUSTER_SPACE_MEAN, Metric.CLUSTER_SPACE_PEAK);
 
   private SummaryCsv() {}
 

@@ -65,6 +65,11 @@ final class CellValues {
         .map(engines -> Ratio.of(engines.space().liveBytes(), cluster.space().liveBytes()))).orElse(null));
   }
 
+  /// A replica's space amplification as that of its cluster.
+  static OptionalDouble ofAllCopies(Cell cell, Metric space) {
+    return space.of(cell).stream().flatMap(own -> copies(cell).stream().map(copies -> copies * own)).findFirst();
+  }
+
   static OptionalDouble response(
       Phase phase, OperationGroup group, double percentile, Function<LatencySummary, Long> figure) {
     return millis(phase.response(group.operations(), percentile), figure);

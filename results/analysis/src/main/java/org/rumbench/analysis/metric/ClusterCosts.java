@@ -14,10 +14,11 @@ public final class ClusterCosts {
   private static final Map<Metric, Metric> BY_REPLICA_METRIC = Map.of(
       Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE,
       Metric.ENGINE_SPACE_MEAN, Metric.CLUSTER_SPACE_MEAN,
+      Metric.ENGINE_SPACE_PEAK, Metric.CLUSTER_SPACE_PEAK,
       Metric.ENGINE_SPACE, Metric.CLUSTER_SPACE,
       Metric.FILE_READS, Metric.CLUSTER_FILE_READS);
   private static final List<Metric> OTHERS_OF_REPLICA =
-      List.of(Metric.TABLE_WRITE, Metric.ENGINE_WRITE_LOAD, Metric.ENGINE_SPACE_PEAK, Metric.REQUEST_FILE_READS);
+      List.of(Metric.TABLE_WRITE, Metric.ENGINE_WRITE_LOAD, Metric.REQUEST_FILE_READS);
   /// Every option, alias and topology that changes the replication ends in one of these settings.
   private static final List<String> SETTINGS =
       List.of("cluster.replicas", "cluster.readQuorum", "cluster.writeQuorum", "cluster.level", "cluster.readPolicy");

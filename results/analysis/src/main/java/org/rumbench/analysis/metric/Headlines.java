@@ -23,7 +23,7 @@ public final class Headlines {
   /// The keys of the metrics whose title names an amplification and nothing else.
   private static final Set<String> AMPLIFICATIONS = Set.of("engine-write", "file-reads", "engine-space",
       "engine-space-mean", "engine-space-peak", "flash.device-write", "ladder.space", "ladder.disk-load-space",
-      "cluster-write", "cluster-space", "cluster-space-mean");
+      "cluster-write", "cluster-space", "cluster-space-mean", "cluster-space-peak");
   private static final Metric THROUGHPUT_OF_RUN = Metric.MAX_THROUGHPUT.in(Phase.RUN);
 
   private Headlines() {}
@@ -85,6 +85,7 @@ public final class Headlines {
       case "cluster-write" -> "Cluster write amplification";
       case "cluster-space" -> "Final cluster space amplification";
       case "cluster-space-mean" -> "Cluster space amplification";
+      case "cluster-space-peak" -> "Peak cluster space amplification";
       case "cluster-file-reads" -> "Cluster read amplification";
       case "engine-write-load" -> "Write amplification of the load";
       case "table-write" -> "Write amplification without WAL";

@@ -337,11 +337,14 @@ public final class Metric {
   /// Mean space of all replicas over the live bytes of one copy.
   public static final Metric CLUSTER_SPACE_MEAN = core("cluster-space-mean", MetricFamily.MEAN_SPACE,
       "Space amplification, cluster, mean", "×", LOWER, COUNT,
-      cell -> ENGINE_SPACE_MEAN.of(cell).stream()
-          .flatMap(space -> CellValues.copies(cell).stream().map(copies -> copies * space)).findFirst());
+      cell -> CellValues.ofAllCopies(cell, ENGINE_SPACE_MEAN));
+  /// Peak space of all replicas over the live bytes of one copy.
+  public static final Metric CLUSTER_SPACE_PEAK = core("cluster-space-peak", MetricFamily.PEAK_SPACE,
+      "Space amplification, cluster, peak", "×", LOWER, COUNT,
+      cell -> CellValues.ofAllCopies(cell, ENGINE_SPACE_PEAK));
 
   private static final List<Metric> RATE_DEPENDENT =
-      List.of(DEBT, ENGINE_WRITE_BURST, ENGINE_SPACE_PEAK, MEMORY_PEAK, MEMORY_PEAK_PER_NODE);
+      List.of(DEBT, ENGINE_WRITE_BURST, ENGINE_SPACE_PEAK, CLUSTER_SPACE_PEAK, MEMORY_PEAK, MEMORY_PEAK_PER_NODE);
 
   private final MetricSpec spec;
   private final MetricFamily family;

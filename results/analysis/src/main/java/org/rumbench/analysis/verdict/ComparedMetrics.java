@@ -15,8 +15,8 @@ import org.rumbench.result.RunRecord;
 /// Which metrics a comparison judges. Those without a direction are never among them.
 public final class ComparedMetrics {
   /// A run without the mean space has no reserved space either, and its fewer samples find lower peaks.
-  private static final List<Metric> SAMPLED =
-      List.of(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_RESERVED, Metric.ENGINE_SPACE_PEAK);
+  private static final List<Metric> SAMPLED = List.of(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_RESERVED,
+      Metric.ENGINE_SPACE_PEAK, Metric.CLUSTER_SPACE_MEAN, Metric.CLUSTER_SPACE_PEAK);
 
   private ComparedMetrics() {}
 

@@ -10,6 +10,7 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.RateBounds;
 import org.rumbench.analysis.metric.SharedDrift;
@@ -199,7 +200,7 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
     if (ofMethod.isPresent()) {
       return ofMethod.get();
     }
-    if (metric.equals(Metric.ENGINE_SPACE_PEAK)
+    if (metric.family() == MetricFamily.PEAK_SPACE
         && both().filter(each -> each.marks().contains(MarkKind.OWN_COUNTERS)).count() == 1) {
       return "an external engine's peak omits preallocated space";
     }

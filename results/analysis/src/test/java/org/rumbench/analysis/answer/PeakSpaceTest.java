@@ -31,10 +31,10 @@ class PeakSpaceTest {
   private static final Design LATE_FOLD = new Design("late-fold", 1.32, 2.62);
   private static final Design TIERED = new Design("size-tiered", 1.9, 3.37);
 
-  private RunRecord run(int repeats, List<String> sweep, Design... designs) throws IOException {
+  private RunRecord run(int repeats, String key, List<String> sweep, Design... designs) throws IOException {
     List<Design> all = List.of(designs);
     List<String> names = all.stream().map(Design::name).toList();
-    var plan = new RunFixture.Plan("r", 5, names, sweep.isEmpty() ? "" : "threads", sweep, repeats, 2, 50, "", "");
+    var plan = new RunFixture.Plan("r", 5, names, key, sweep, repeats, 2, 50, "", "");
     RunRecord run = RunFixture.write(new RunStore(Files.createTempDirectory(root, "runs")), plan).record();
     var experiment =
         new Experiment("r", "", "", names, run.experiment().sweepKeys(), repeats, null, null, null, null, "");
@@ -46,7 +46,7 @@ class PeakSpaceTest {
   }
 
   private String sentence(int repeats, Design... designs) throws IOException {
-    RunRecord run = run(repeats, List.of(), designs);
+    RunRecord run = run(repeats, "", List.of(), designs);
     Rivals rivals = new Rivals(run, Rivals.Kind.DESIGNS);
     AnswerTable table = AnswerTable.of(run, List.of(Metric.ENGINE_SPACE_MEAN), rivals);
     return String.join(" ", new FindingText(run).sentences(Findings.of(run, rivals, List.of(), table)));
@@ -76,7 +76,7 @@ class PeakSpaceTest {
 
   @Test
   void theTableAndTheChartsOfASweepHaveThePeak() throws IOException {
-    RunAnswer answer = RunAnswer.of(run(1, List.of("1", "2"), LATE_FOLD, LEVELED), List.of());
+    RunAnswer answer = RunAnswer.of(run(1, "threads", List.of("1", "2"), LATE_FOLD, LEVELED), List.of());
     int index = answer.table().metrics().indexOf(Metric.ENGINE_SPACE_MEAN);
 
     assertThat(answer.table().columns().get(index).unit()).isEqualTo("mean (peak)");
@@ -84,5 +84,20 @@ class PeakSpaceTest {
         .map(row -> row.entries().get(index).number())
         .containsExactly("1.32 (2.62)", "1.31 (1.76)", "1.32 (2.62)", "1.31 (1.76)");
     assertThat(answer.metrics()).containsSequence(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK);
+  }
+
+  /// The fixture has three copies at every point.
+  @Test
+  void aSweepOverTheReplicationHasThePeakOfTheCluster() throws IOException {
+    RunRecord run = run(1, "cluster.readQuorum", List.of("1", "2"), LATE_FOLD, LEVELED, TIERED);
+    AnswerTable table = RunAnswer.of(run, List.of()).table();
+    int index = table.metrics().indexOf(Metric.CLUSTER_SPACE_MEAN);
+
+    assertThat(table.rows().getFirst().entries().get(index).number()).isEqualTo("3.96 (7.86)");
+    assertThat(table.columns().get(index).unit()).isEqualTo("mean (peak)");
+    List<Finding> findings = new SweepFindings(run, List.of("cluster.readQuorum"), new Rivals(run, Rivals.Kind.DESIGNS))
+        .of(List.of(Metric.CLUSTER_SPACE_MEAN), List.of());
+    assertThat(new FindingText(run).sentences(findings).getLast())
+        .contains("Least mean disk use", "But the peak cluster space amplification is 7.86 for late-fold", "5.28");
   }
 }
