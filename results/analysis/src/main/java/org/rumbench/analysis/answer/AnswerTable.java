@@ -235,6 +235,7 @@ public record AnswerTable(
     if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::isSimulated)) {
       notes.add(MODELLED);
     }
+    StaleReads.slowLinks(run, metrics).ifPresent(notes::add);
     if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::hasEmulatedDisk)) {
       String dilation = run.provenance().configuration().getOrDefault("device.dilation", "1");
       notes.add(dilation.equals("1")

@@ -6,16 +6,22 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.answer.Finding.CostOfFreshReads;
 import org.rumbench.analysis.answer.Finding.Stale;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.PointLabels;
+import org.rumbench.analysis.text.Units;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Rivals;
+import org.rumbench.result.Cell;
+import org.rumbench.result.RunRecord;
 
 /// Finds and words which points of a sweep have stale reads, and what the other points pay to avoid them.
 final class StaleReads {
@@ -52,6 +58,35 @@ final class StaleReads {
       }
     }
     return findings;
+  }
+
+  /// The condition of simulated stale reads; empty unless all points have the same slow links.
+  static Optional<String> slowLinks(RunRecord run, List<Metric> metrics) {
+    if (!metrics.contains(STALE)) {
+      return Optional.empty();
+    }
+    List<Optional<String>> byPoint = run.cells().stream().filter(Cell::isSimulated)
+        .map(cell -> slowLinks(run.provenance().configurationAt(cell.sweep()))).distinct().toList();
+    return byPoint.size() == 1 ? byPoint.getFirst() : Optional.empty();
+  }
+
+  private static Optional<String> slowLinks(Map<String, String> settings) {
+    return positive(settings.get("link.slowShare")).flatMap(share -> positive(settings.get("link.slowMillis"))
+        .map(millis -> "Slow links delay " + Units.number(100 * share) + " % of the message batches by "
+            + Units.number(millis) + " ms on average, and those behind them, "
+            + "which raises both stale reads and latency."));
+  }
+
+  /// An older record has the values of all its points in one text.
+  private static Optional<Double> positive(@Nullable String text) {
+    return Optional.ofNullable(text).filter(each -> each.matches("\\d+(\\.\\d+)?")).map(Double::valueOf)
+        .filter(value -> value > 0);
+  }
+
+  /// Whether one of these findings is about a metric.
+  static boolean answers(List<Finding> findings, Metric metric) {
+    return metric.equals(STALE)
+        || findings.stream().anyMatch(each -> each instanceof CostOfFreshReads cost && cost.metric().equals(metric));
   }
 
   private static List<String> designs(List<CellSummary> point) {
