@@ -96,7 +96,7 @@ final class TestNodes implements AutoCloseable {
     StringWriter output = new StringWriter();
     CompletableFuture<Integer> exit = new CompletableFuture<>();
     PrintWriter writer = new PrintWriter(output, true);
-    CommandLine command = new CommandLine(new RumbenchCommand()).setOut(writer).setErr(writer);
+    CommandLine command = RumbenchCommand.commandLine().setOut(writer).setErr(writer);
     NodeCommand node = Objects.requireNonNull(command.getSubcommands().get("node")).getCommand();
     Thread thread = Thread.ofPlatform().daemon().uncaughtExceptionHandler((_, e) -> exit.completeExceptionally(e))
         .start(() -> exit.complete(RumbenchCommand.execute(command, words)));
