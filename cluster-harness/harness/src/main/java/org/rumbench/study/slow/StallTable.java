@@ -96,8 +96,8 @@ final class StallTable {
     }
     // A stall that a cell did not store is no longer than any that it did.
     long longestNanos = all.get(Math.min(listed, all.size() - 1)).stall.longestNanos();
-    return String.format(Locale.ROOT, "Left out: %,d of %,d stalls, with requests of up to %s ms; run.json has the %d "
-        + "longest of each cell and phase.", count - listed, count, millis(longestNanos), StallRecorder.CAPACITY);
+    return String.format(Locale.ROOT, "Left out: %,d of %,d stalls, with requests of up to %s ms; the run stores the "
+        + "%d longest of each cell and phase.", count - listed, count, millis(longestNanos), StallRecorder.CAPACITY);
   }
 
   private StudyView.TextRows table(List<Stall> listed) {
