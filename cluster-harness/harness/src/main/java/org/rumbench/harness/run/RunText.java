@@ -43,11 +43,6 @@ public final class RunText {
   private RunText() {}
 
   /// The first screen, then the goals, the conditions and all tables. Checks come last, where they stay on the screen.
-  public static String render(StoredRun stored) {
-    return render(AnsweredRun.of(stored));
-  }
-
-  /// The same of a run that is answered already.
   public static String render(AnsweredRun answered) {
     StoredRun run = answered.completed();
     RunRecord record = VariantCells.defaults(run.record());
@@ -68,21 +63,11 @@ public final class RunText {
   }
 
   /// The answer, the findings of the leading studies, and the goals and checks.
-  public static String firstScreen(StoredRun stored) {
-    return firstScreen(AnsweredRun.of(stored));
-  }
-
-  /// The same of a run that is answered already.
   public static String firstScreen(AnsweredRun answered) {
     return brief(answered, false);
   }
 
   /// The first screen with the amplification table, and with the remedies and causes of its warnings.
-  public static String summary(StoredRun stored) {
-    return summary(AnsweredRun.of(stored));
-  }
-
-  /// The same of a run that is answered already.
   public static String summary(AnsweredRun answered) {
     return brief(answered, true);
   }

@@ -18,6 +18,7 @@ import org.rumbench.analysis.verdict.CheckRow;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.RunStore;
 
@@ -87,7 +88,7 @@ class ReproduceRunTest {
     Path run = directory.resolve("run");
     command(0, "run", file.toString(), "--out", run.toString());
 
-    assertThat(RunText.render(RunStore.load(run)))
+    assertThat(RunText.render(AnsweredRun.of(RunStore.load(run))))
         .contains("Checks: 1 reproduced, 1 not reproduced, 1 not measured, 2 skipped.",
             "<b>log (formula)", "Not reproduced: <b>log, twice, bitcask. It has no WAL.")
         .containsPattern("once +bitcask +1.00 +1.[01]\\d +\\+[\\d.]+ % +-5 to \\+20 % +reproduced\n")
@@ -113,6 +114,7 @@ class ReproduceRunTest {
     Path run = directory.resolve("run");
     command(0, "run", file.toString(), "--out", run.toString());
 
-    assertThat(RunText.render(RunStore.load(run))).containsPattern("not reproduced: bitcask has 1\\.\\d\\d");
+    assertThat(RunText.render(AnsweredRun.of(RunStore.load(run))))
+        .containsPattern("not reproduced: bitcask has 1\\.\\d\\d");
   }
 }

@@ -19,6 +19,7 @@ import org.rumbench.analysis.metric.Metric;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.PlanText;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.AgedStore;
@@ -67,7 +68,7 @@ class RunWithoutPhasesTest {
       assertThat(cell.hasMark(MarkKind.NO_BACKGROUND)).isFalse();
       assertThat(AgedStore.isAgeing(cell)).as("the outputs omit a cell that ages a store for others").isFalse();
     });
-    assertThat(RunText.firstScreen(RunStore.load(run))).contains("writes the least at every point");
+    assertThat(RunText.firstScreen(AnsweredRun.of(RunStore.load(run)))).contains("writes the least at every point");
     assertThat(RunComparison.of(record, record).isOfOneExperiment()).isTrue();
     command(0, "results", "show", run.toString(), "--details");
     command(0, "compare", run.toString(), run.toString());

@@ -18,6 +18,7 @@ import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.compare.FigureChange;
 import org.rumbench.analysis.compare.RunComparison;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -89,7 +90,8 @@ class ScanAnswerTest {
     String firstScreen = page.substring(page.indexOf("<section id=\"answer\">"), page.indexOf("<template id="));
 
     assertThat(columns(run)).containsSequence(Metric.FILE_READS, Metric.SCAN_FILE_READS);
-    assertThat(RunText.firstScreen(run)).contains(NO_SCAN, "per scan").doesNotContainPattern("(?m)^bitcask +-");
+    assertThat(RunText.firstScreen(AnsweredRun.of(run)))
+        .contains(NO_SCAN, "per scan").doesNotContainPattern("(?m)^bitcask +-");
     assertThat(firstScreen).contains(NO_SCAN, "file reads per scan", "summed over the replicas")
         .doesNotContain("<th scope=\"row\">bitcask");
   }
@@ -107,7 +109,7 @@ class ScanAnswerTest {
         """);
     StoredRun run = run(experiment + " --sweep workload.spec=c,e" + SMALL);
 
-    assertThat(RunText.firstScreen(run)).containsPattern("YCSB E \\(scans\\) +\\S+ +cannot run");
+    assertThat(RunText.firstScreen(AnsweredRun.of(run))).containsPattern("YCSB E \\(scans\\) +\\S+ +cannot run");
     assertThat(answer(run).details()).contains("No result for bitcask with YCSB E: ");
     assertThat(answer(run).table().rows()).extracting(AnswerTable.Row::design)
         .containsExactly("leveled", "bitcask", "leveled");

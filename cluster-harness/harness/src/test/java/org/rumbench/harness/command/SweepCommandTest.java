@@ -18,6 +18,7 @@ import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.plan.catalogue.RunOption;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.harness.plan.planner.PlannedRun;
+import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.PlanText;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.Cell;
@@ -149,7 +150,7 @@ class SweepCommandTest {
         .extracting(cell -> cell.sweep().get("value-bytes") + " " + cell.workload().valueBytes())
         .containsOnly("100 100", "1kB 1000", "4000 4000");
     assertThat(directory.resolve("figures/card-engine-write.csv")).content().contains("leveled,1000");
-    assertThat(RunText.firstScreen(RunStore.load(run))).as("one table")
+    assertThat(RunText.firstScreen(AnsweredRun.of(RunStore.load(run)))).as("one table")
         .containsPattern("\nvalue-bytes 100\n  leveled .*\n  bitcask .*\nvalue-bytes 1kB\n  leveled ");
   }
 

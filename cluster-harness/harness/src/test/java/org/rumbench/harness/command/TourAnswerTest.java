@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunStore;
@@ -29,7 +30,7 @@ class TourAnswerTest {
     PublishedRunTest.assertStatus(0, Path.of("../.."),
         "run", "tour", "--workload", file.toString(), "--engines", "leveled", "--out", out.toString());
     StoredRun run = RunStore.load(out);
-    String answer = RunText.summary(run).replace('\n', ' ');
+    String answer = RunText.summary(AnsweredRun.of(run)).replace('\n', ' ');
 
     Phase phase = run.record().cells().getFirst().closedLoop().orElseThrow();
     assertThat(phase.updateReads() == 0).isEqualTo(isBlind);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.whatif.WhatIf;
+import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.TableExport;
@@ -39,7 +40,7 @@ class WorkloadTableTest {
   void theTerminalHasThreeSentencesAndThenEveryValueWithTheMarksOfItsVerdict() throws IOException {
     StoredRun run = load(SUITE);
     RunAnswer answer = WhatIf.answer(run.record(), Studies.views(run));
-    String text = RunText.firstScreen(run);
+    String text = RunText.firstScreen(AnsweredRun.of(run));
 
     assertThat(answer.sentences()).hasSize(3).last().asString().contains("read p99", "leveled (E");
     assertThat(text.split("\n\n", -1)[0].replace('\n', ' ')).isEqualTo(answer.sentence());
@@ -60,7 +61,8 @@ class WorkloadTableTest {
 
   @Test
   void tailsOfGetsThatMeetFewCompactionsAreTies() throws IOException {
-    assertThat(RunText.firstScreen(load(SUITE))).containsPattern("  YCSB D at 12,753 op/s .* \\[3.24] / ")
+    assertThat(RunText.firstScreen(AnsweredRun.of(load(SUITE))))
+        .containsPattern("  YCSB D at 12,753 op/s .* \\[3.24] / ")
         .as("without writes, and for scans").containsPattern("  YCSB C at 6,375 op/s .*  1.65 / ")
         .containsPattern("  YCSB E \\(scans\\) at 798 op/s .*  45.2 / ");
   }

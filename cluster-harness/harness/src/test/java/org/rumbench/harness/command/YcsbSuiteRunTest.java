@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.NextStep;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.whatif.WhatIf;
+import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -37,7 +38,7 @@ class YcsbSuiteRunTest {
     command("verify", run.toString());
     command("report", run.toString(), "--figures", directory.resolve("figures").toString());
 
-    String text = RunText.firstScreen(RunStore.load(run));
+    String text = RunText.firstScreen(AnsweredRun.of(RunStore.load(run)));
     assertThat(text)
         .containsPattern("Write amplification\n  Load .*\n  YCSB A .*\nSpace amplification, mean \\(peak\\)\n  YCSB A ")
         .containsPattern("Throughput, op/s.*\n  Load .*\n  YCSB A .*\n  YCSB C ")
@@ -60,7 +61,8 @@ class YcsbSuiteRunTest {
     StoredRun stored = Studies.complete(RunStore.load(run));
     RunAnswer answer = WhatIf.answer(stored.record(), Studies.views(stored));
     assertThat(answer.sentences()).allMatch(sentence -> sentence.startsWith("Best value in "));
-    assertThat(RunText.firstScreen(stored)).containsPattern("Write amplification\n  YCSB A .*\n  YCSB D ")
+    assertThat(RunText.firstScreen(AnsweredRun.of(stored)))
+        .containsPattern("Write amplification\n  YCSB A .*\n  YCSB D ")
         .doesNotContain("Throughput, op/s");
     assertThat(answer.warnings()).isNotEmpty()
         .noneMatch(warning -> warning.remedy().settings().containsKey("workload.overwrites"));

@@ -20,7 +20,7 @@ class FirstScreenTextTest {
   void theQuickstartHasALinePerDesignAndTheDetailsHaveTheRest(@TempDir Path root) throws IOException {
     StoredRun run = published("quickstart", root);
 
-    String screen = RunText.firstScreen(run);
+    String screen = RunText.firstScreen(AnsweredRun.of(run));
 
     assertThat(screen.split("\n\n(?=Simulated on )", -1)).hasSize(2).allSatisfy(part -> assertThat(part.lines())
         .hasSizeLessThanOrEqualTo(30 - CLOSING_LINES).allMatch(line -> line.length() <= 100));
@@ -29,12 +29,13 @@ class FirstScreenTextTest {
         .containsIgnoringWhitespaces("Compaction has no rate limit here")
         .contains("20 MB").doesNotContain(" / ", "MiB", "cell", "point")
         .doesNotContain("harness", "memory per", "x to ", "add --", "Not comparable");
-    assertThat(RunText.render(run)).contains("+/-", "bitcask / leveled", "Data: 20 MB", "The harness takes");
+    assertThat(RunText.render(AnsweredRun.of(run)))
+        .contains("+/-", "bitcask / leveled", "Data: 20 MB", "The harness takes");
   }
 
   @Test
   void theSummaryAddsTheAmplificationTableAndTheCausesOfWarnings(@TempDir Path root) throws IOException {
-    assertThat(RunText.summary(published("quickstart", root)))
+    assertThat(RunText.summary(AnsweredRun.of(published("quickstart", root))))
         .containsSubsequence("\nno-op engine ", "write amp ", "too short to judge", "CPU contention:", "Simulated on")
         .doesNotContain("+/-", "bitcask / leveled", "max op/s", "Why was it slow?");
   }
@@ -44,9 +45,10 @@ class FirstScreenTextTest {
     StoredRun checked = published("reproduce", root);
     StoredRun studied = published("design-map", root);
 
-    assertThat(RunText.summary(checked)).endsWith(CheckTable.render(Studies.complete(checked).record()))
+    assertThat(RunText.summary(AnsweredRun.of(checked))).endsWith(CheckTable.render(Studies.complete(checked).record()))
         .contains("Not reproduced");
-    assertThat(RunText.summary(studied)).contains("\nbound ", "16 KB values").doesNotContain("write amp ");
+    assertThat(RunText.summary(AnsweredRun.of(studied)))
+        .contains("\nbound ", "16 KB values").doesNotContain("write amp ");
   }
 
   private static StoredRun published(String name, Path root) throws IOException {

@@ -45,7 +45,7 @@ final class OneValueTest {
 
     assertThat(millis).isCloseTo(0.99 * READS_PER_TURN * STEP_NANOS / 1e6, withinPercentage(1));
     String number = Units.number(millis);
-    assertThat(RunText.firstScreen(run)).containsPattern("(?m)^leveled .* " + number + "\\b");
+    assertThat(RunText.firstScreen(AnsweredRun.of(run))).containsPattern("(?m)^leveled .* " + number + "\\b");
     assertThat(ReportPage.render(run))
         .containsPattern("<tr><th scope=\"row\">leveled</th>.*<td[^>]*>" + number + "\\b");
     String chart = Objects.requireNonNull(

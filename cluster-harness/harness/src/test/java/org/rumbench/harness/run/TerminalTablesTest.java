@@ -108,8 +108,8 @@ class TerminalTablesTest {
     List<Cell> cells = run.cells().stream().map(cell -> cell.withMarks(
         List.of(new Mark(MarkKind.DISTURBED, "phase max: busy"), new Mark(MarkKind.NOT_STEADY, "rate of phase max: up"))))
         .toList();
-    String text = RunText.render(new StoredRun(root,
-        RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells), List.of()));
+    String text = RunText.render(AnsweredRun.of(new StoredRun(root,
+        RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells), List.of())));
     assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
     assertThat(text).containsOnlyOnce("\nGoals: 2 met").contains("memory: peak of a node", "per key", "Data: ")
         .containsOnlyOnce("* DISTURBED: leveled_r1, tiered_r1");

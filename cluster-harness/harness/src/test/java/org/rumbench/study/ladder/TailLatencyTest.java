@@ -33,6 +33,7 @@ import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.harness.plan.planner.PinnedPlans;
 import org.rumbench.harness.plan.planner.PlannedRun;
 import org.rumbench.harness.plan.store.DeviceSettings;
+import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.MarkKind;
@@ -163,7 +164,8 @@ class TailLatencyTest {
     assertThat(answer.table().columns()).map(column -> column.metric().key())
         .startsWith("ladder.disk-load", "ladder.disk-load-space", "read-p99");
     assertThat(answer.table().rows().getFirst().entries().getFirst().estimate().hasEnds()).isTrue();
-    assertThat(RunText.firstScreen(run)).containsPattern("limited by(?s).*\nbitcask .* (bandwidth|IOPS) ");
+    assertThat(RunText.firstScreen(AnsweredRun.of(run)))
+        .containsPattern("limited by(?s).*\nbitcask .* (bandwidth|IOPS) ");
     assertThat(run.directory().resolve("report.html")).content()
         .contains("<option value=\"0\">READ, response time, phase run", "the offered rate over the disk");
   }
@@ -233,7 +235,8 @@ class TailLatencyTest {
         + "gauge.seconds=2 run.seconds=2 workload.preconditioning=0");
 
     assertThat(answer(run).table().rows().getFirst().label()).isEqualTo("CPU");
-    assertThat(RunText.firstScreen(run)).containsIgnoringWhitespaces("reached the limit of the simulated CPU");
+    assertThat(RunText.firstScreen(AnsweredRun.of(run)))
+        .containsIgnoringWhitespaces("reached the limit of the simulated CPU");
   }
 
   @Test
