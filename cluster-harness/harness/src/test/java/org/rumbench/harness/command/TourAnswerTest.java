@@ -49,6 +49,6 @@ class TourAnswerTest {
     StoredRun run = RunStore.load(out);
 
     assertThat(run.record().cells().getFirst().closedLoop().orElseThrow().updateReads()).isZero();
-    assertThat(RunText.summary(run).replace('\n', ' ')).contains("Results are for blind updates.");
+    assertThat(RunText.summary(AnsweredRun.of(run)).replace('\n', ' ')).contains("Results are for blind updates.");
   }
 }
