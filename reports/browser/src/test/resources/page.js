@@ -136,3 +136,24 @@ const saved = (button, done) => {
 };
 const buttonOf = (element, text) =>
   [...element.closest("figure, section").querySelectorAll("button")].find((each) => each.textContent.includes(text));
+const savedNames = (selector) => {
+  const names = [];
+  HTMLAnchorElement.prototype.click = function () { names.push(this.download); };
+  document.querySelectorAll(selector).forEach((data) => data.previousElementSibling.lastChild.click());
+  return names;
+};
+
+// Lines of a saved chart that are stretched, or that are not where the page has them.
+const misplacedLines = (svg, file) => {
+  const copy = new DOMParser().parseFromString(file, "image/svg+xml").documentElement;
+  const lines = (drawing) => [...drawing.querySelectorAll("path.line")].map((line) => {
+    const matrix = drawing.getScreenCTM().inverse().multiply(line.getScreenCTM());
+    const end = line.getPointAtLength(line.getTotalLength()).matrixTransform(matrix);
+    return { name: line.getAttribute("class"), stretch: matrix.a, end };
+  });
+  const shown = lines(svg);
+  const saved = lines(document.body.appendChild(copy));
+  copy.remove();
+  return shown.filter(({ end }, index) => Math.abs(saved[index].stretch - 1) > 0.001
+    || Math.hypot(saved[index].end.x - end.x, saved[index].end.y - end.y) > 0.2).map(({ name }) => name);
+};

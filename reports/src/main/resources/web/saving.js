@@ -18,7 +18,7 @@
   const styleAlone = () => {
     const [colours, rules] = document.querySelector("style").textContent.split("/* Rules */");
     return rules.replace(/var\((--[\w-]+)\)/g, (_, name) => colours.match(name + ": ([^;]+)")[1])
-      + ".line, .part { vector-effect: non-scaling-stroke; }\n";
+      + ".part { vector-effect: non-scaling-stroke; }\n";
   };
   const wrapped = (text, width, font) => {
     const context = Object.assign(document.createElement("canvas").getContext("2d"), { font });
@@ -31,6 +31,12 @@
     }
     return lines;
   };
+  // A narrow drawing squeezes the lines of the wide one. Other programs would squeeze their width and dashes too.
+  const unsqueeze = (line) => {
+    const { a: stretch, e: shift } = line.parentNode.transform.baseVal[0].matrix;
+    line.setAttribute("d", line.getAttribute("d").replace(/(?<=[ML])\S+/g, (x) => (stretch * x + shift).toFixed(2)));
+    line.parentNode.before(line);
+  };
   // The drawing that the reader sees, on white, above its caption.
   const drawing = (figure, caption) => {
     const seen = [...figure.querySelectorAll("svg")].find((each) => each.getClientRects().length);
@@ -38,6 +44,7 @@
     const { width, height } = seen.viewBox.baseVal;
     const hidden = hiddenDesigns().filter((box) => svg.querySelector("." + box.value));
     for (const box of hidden) svg.querySelectorAll("." + box.value).forEach((each) => each.remove());
+    svg.querySelectorAll("[transform^=matrix] > .line").forEach(unsqueeze);
     const names = hidden.map((box) => box.parentNode.textContent.trim()).join(", ");
     const font = "12px " + getComputedStyle(seen.querySelector("text")).fontFamily;
     const lines = wrapped(caption + (names && ` Not shown: ${names}.`), width, font);
@@ -55,17 +62,43 @@
     const safe = text === "–" ? "" : text.replace(/^[=+@\t\r-]/, "'$&");
     return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
   };
-  const csv = (table) => cellsOf(table).map((row) => row.map(field).join(",") + "\n").join("");
+  const UNITS = ["B", "KiB", "MiB", "GiB", "TiB"];
+  const mebibytesOf = (text) => {
+    const [, number, unit] = text.match(/^([\d,.]+) ([KMGT]iB|B)$/) ?? [];
+    return unit && `${Number((number.replaceAll(",", "") * 1024 ** (UNITS.indexOf(unit) - 2)).toPrecision(4))}`;
+  };
+  // The number of a cell that may go on with an interval, a verdict or the mark of a warning.
+  const numberOf = (cell) =>
+    cell?.firstChild?.textContent.match(/^-?\d+(,\d{3})*(\.\d+)?(e[-+]\d+)?(?=$|[×*]|( %)? [±(]|, [a-z])/)?.[0];
+  // Programs read figures with units or remarks as text, so their bare numbers get a column before them.
+  const withNumbers = ([heading, ...texts], cells) => {
+    const shown = [heading + ", as shown", ...texts];
+    const sizes = texts.map(mebibytesOf);
+    if (sizes.some(Boolean)) return [[heading + ", MiB", ...sizes], shown];
+    const numbers = cells.map(numberOf);
+    const hasRemarks = numbers.some((number, row) => number && number !== texts[row]);
+    return hasRemarks ? [[heading, ...numbers], shown] : [[heading, ...texts]];
+  };
+  // Without the byte order mark, Excel garbles × and ±.
+  const csv = (table) => {
+    const rows = cellsOf(table);
+    const body = [...table.rows].slice(1);
+    const columns = rows[0].map((_, column) => rows.map((row) => row[column] ?? ""))
+      .flatMap((texts, column) => column ? withNumbers(texts, body.map((row) => row.cells[column])) : [texts]);
+    return "\uFEFF" + rows.map((_, row) => columns.map((column) => field(column[row] ?? "")).join(",") + "\n").join("");
+  };
+  const nameOf = (data) => `${data.closest("section")?.id ?? ""} ${data.querySelector("summary").textContent}`
+    .toLowerCase().match(/[a-z0-9.]+/g).join("-");
 
   for (const data of document.querySelectorAll("details.data:has(table)")) {
-    const { name = "table", caption } = data.dataset;
+    const table = data.querySelector("table");
+    const { name = nameOf(data), caption } = data.dataset;
     const figure = data.closest("figure");
     const buttons = Object.assign(document.createElement("span"), { className: "saves" });
     if (figure) {
       buttons.append(button("Save as SVG", () => save(addressOf(drawing(figure, caption)), name + ".svg")));
     }
-    buttons.append(
-      button("Save as CSV", () => save(address("text/csv", csv(data.querySelector("table"))), name + ".csv")));
+    buttons.append(button("Save as CSV", () => save(address("text/csv", csv(table)), name + ".csv")));
     data.before(buttons);
   }
 

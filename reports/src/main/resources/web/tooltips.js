@@ -112,6 +112,18 @@
   addEventListener("scroll", hide, true);
   addEventListener("change", hide);
 
+  // A chart can be higher than the window. Scrolling hides the tooltip, so it waits for the next frame.
+  const showInWindow = (svg, index) => {
+    const target = targetsOf(svg)[index];
+    const { top, bottom, right } = target.box;
+    const isInWindow = top >= (bar?.offsetHeight ?? 0) && bottom <= innerHeight;
+    if (isInWindow) return show([target], right, top);
+    scrollBy(0, (top + bottom - innerHeight) / 2);
+    requestAnimationFrame(() => {
+      const moved = targetsOf(svg)[index];
+      show([moved], moved.box.right, moved.box.top);
+    });
+  };
   for (const svg of document.querySelectorAll("figure svg:has([data-rows], [data-tip])")) {
     let index = -1;
     svg.tabIndex = 0;
@@ -122,7 +134,7 @@
       if (next === undefined || !targets.length || event.altKey || event.metaKey) return hide();
       event.preventDefault();
       index = Math.max(0, Math.min(next, targets.length - 1));
-      show([targets[index]], targets[index].box.right, targets[index].box.top);
+      showInWindow(svg, index);
     });
   }
 }

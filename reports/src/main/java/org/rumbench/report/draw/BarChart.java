@@ -75,7 +75,7 @@ public record BarChart(String label, String unit, List<Bar> bars) implements Cha
     double value = 0;
     for (Part part : bar.parts) {
       svg.rectangle("part " + part.style + " " + bar.style, x.at(value), y, x.at(value + part.value) - x.at(value), BAR,
-          bar.name + ", " + part.name + ": " + Text.number(part.value) + " " + unit);
+          unit + "\n" + bar.name + ", " + part.name + ": " + Text.number(part.value));
       value += part.value;
     }
   }

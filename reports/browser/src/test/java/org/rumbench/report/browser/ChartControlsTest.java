@@ -38,6 +38,7 @@ class ChartControlsTest {
   private static final String PERCENTILES = "#latency";
   private static final String ALL_OVER_TIME = "#time";
   private static final String ONE_OVER_TIME = "#time .pair";
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final List<String> CHARTS = List.of(SWEEP, FRONTIER, PERCENTILES, ALL_OVER_TIME, ONE_OVER_TIME);
 
   @TempDir
@@ -142,9 +143,15 @@ class ChartControlsTest {
   }
 
   @Test
+  void theTooltipOfABarHasItsAxisOnALineOfItsOwn() {
+    assertThat(ask("seen('#amplification').querySelector('.part').dataset.tip")).asString()
+        .matches("bytes written per client byte accepted\\nleveled.*: [\\d.]+");
+  }
+
+  @Test
   void aTapAndTheArrowKeysShowOnePoint() {
     var _ = ask("seen(arguments[0]).focus() ?? 0", FRONTIER);
-    var _ = browser.askLater("requestAnimationFrame(() => requestAnimationFrame(() => arguments[0](true)))");
+    awaitFrames();
     browser.press(Keys.ARROW_RIGHT);
     assertThat(ask("tooltip()"))
         .isEqualTo("design: leveled\nsetting: =ratio 4\nspace, ×: 1.20\nwrites, ×: 1,235\ndefault: yes");
@@ -164,9 +171,52 @@ class ChartControlsTest {
           .map(row -> CsvText.line(((List<?>) row).stream()
               .map(cell -> cell.toString().replaceAll("^–$|(?<=^[\\d,]{1,12}),(?=[\\d,]+$)", ""))))
           .collect(Collectors.joining());
-      assertThat(save(chart, "CSV").text).isEqualTo(table);
+      assertThat(save(chart, "CSV").text).isEqualTo(BYTE_ORDER_MARK + table);
     });
     assertThat(save(FRONTIER, "CSV").text).contains("\nleveled,'=ratio 4,1.20,1235,yes,\n");
+  }
+
+  @Test
+  void aSavedCsvHasANumberForEachFigureWithAUnitOrARemark() {
+    var _ = ask("(seen(arguments[0]).closest('figure').querySelector('table').innerHTML = arguments[1])", FRONTIER,
+        "<tr><th>design<th>written<th>op/s<th>ratio<th>basis"
+            + "<tr><th>1 KiB<td>1,023 MiB<td>27,492<small>1.29× worse</small><td>1.21×* (1.01 to 1.46)<td>1 repeat"
+            + "<tr><th>2 KiB<td>1.50 GiB<td>4.82 ±0.06<td>1.41 against 2.45<td>99 % interval"
+            + "<tr><th>4 KiB<td>512 B<td>35,385*<td>–<td>–");
+
+    assertThat(save(FRONTIER, "CSV").text.lines()).containsExactly(
+        BYTE_ORDER_MARK + "design,\"written, MiB\",\"written, as shown\",op/s,\"op/s, as shown\",ratio,"
+            + "\"ratio, as shown\",basis",
+        "1 KiB,1023,\"1,023 MiB\",27492,\"27,492 1.29× worse\",1.21,1.21×* (1.01 to 1.46),1 repeat",
+        "2 KiB,1536,1.50 GiB,4.82,4.82 ±0.06,,1.41 against 2.45,99 % interval",
+        "4 KiB,0.0004883,512 B,35385,\"35,385*\",,,");
+  }
+
+  @Test
+  void theCsvOfATableWithoutAChartIsNamedAfterItsPlace() {
+    assertThat((List<?>) ask("savedNames('details.data:not(figure *):has(table)')")).singleElement().asString()
+        .matches("[a-z]+-data-table\\.csv");
+  }
+
+  /// Only browsers keep the width and the dashes of a line that is stretched.
+  @Test
+  void aSavedChartHasNoStretchedLines() {
+    assertThat(CHARTS).allSatisfy(chart -> assertThat(
+        ask("misplacedLines(seen(arguments[0]), arguments[1])", chart, save(chart, "SVG").text)).isEqualTo(List.of()));
+  }
+
+  @Test
+  void theArrowKeysScrollToTheirPoint() {
+    var _ = ask("seen(arguments[0]).focus() ?? scrollBy(0, -innerHeight) ?? 0", FRONTIER);
+    awaitFrames();
+    browser.press(Keys.END);
+    awaitFrames();
+    assertThat(ask("tooltip()")).asString().contains("setting: 60 %");
+    assertThat(ask("isInWindow(document.querySelector('.spot').getBoundingClientRect())")).isEqualTo(true);
+  }
+
+  private static void awaitFrames() {
+    var _ = browser.askLater("requestAnimationFrame(() => requestAnimationFrame(() => arguments[0](true)))");
   }
 
   @Test
