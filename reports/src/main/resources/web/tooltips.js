@@ -40,7 +40,7 @@
       for (const [index, [x, y]] of pointsOf(path).entries()) {
         const row = rows[index] ?? rows[0] + index;
         if (!targets.has(row)) {
-          const columns = column === undefined ? null : [plot.dataset.context];
+          const columns = column === undefined ? undefined : [plot.dataset.context];
           const box = columns ? boxOf(matrix, x, top, x, bottom) : boxOf(matrix, x, y, x, y);
           targets.set(row, { box, columns, text: () => quote(table, row, columns) });
         }
