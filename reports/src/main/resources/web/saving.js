@@ -8,7 +8,7 @@
   const button = (textContent, onclick) =>
     Object.assign(document.createElement("button"), { type: "button", className: "save", textContent, onclick });
   const element = (name, attributes, text = "") => {
-    const made = document.createElementNS("http://www.w3.org/2000/svg", name);
+    const made = document.createElementNS(document.querySelector("svg").namespaceURI, name);
     for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
     made.textContent = text;
     return made;
