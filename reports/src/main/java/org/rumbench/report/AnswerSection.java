@@ -150,11 +150,13 @@ final class AnswerSection {
     return sentences(answer) + table(answer, table);
   }
 
-  /// A table of workloads above its legend and its warnings.
+  /// A table of workloads above its legend, its warnings and its data table.
   static String table(RunAnswer answer, ValueTable table) {
-    return new TableFigure(table).html()
+    TableFigure figure = new TableFigure(table);
+    return figure.html()
         + Page.paragraph("note", (table.caption(TableFigure.MARK) + " " + answer.details()).strip())
-        + WarningLine.html(answer.warnings());
+        + WarningLine.html(answer.warnings())
+        + Figures.data("table", figure.data());
   }
 
   /// Registers the table as a slide, and then does as [#keepScreen].

@@ -10,6 +10,7 @@ import org.rumbench.analysis.answer.ValueTable.Field;
 import org.rumbench.analysis.answer.ValueTable.Group;
 import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.report.draw.Svg;
+import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 
 /// A [ValueTable] as HTML and as a drawing. Its groups stand side by side where there is room.
@@ -47,6 +48,18 @@ record TableFigure(ValueTable table) {
       html.append("</tbody></table></div>\n");
     }
     return html + "</div>\n";
+  }
+
+  /// A row for each value, because a field of the table can hold two.
+  Table data() {
+    Table data = new Table(LABEL, List.of("workload", "design", "metric", "value", "verdict", "warning"));
+    for (Row row : table.groups().stream().flatMap(group -> group.rows().stream()).toList()) {
+      row.fields().stream().flatMap(field -> field.values().stream()).filter(ValueTable.Value::isPresent)
+          .forEach(value -> data.row(row.name(), List.of(value.design(), value.metric().spec().heading(),
+              Text.number(value.entry().value()), value.entry().placing().kind().words(),
+              value.entry().hasWarning() ? "yes" : "")));
+    }
+    return data;
   }
 
   private static String tip(Field field) {

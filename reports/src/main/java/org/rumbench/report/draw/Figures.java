@@ -66,6 +66,12 @@ public final class Figures {
         + "</div>\n";
   }
 
+  /// A folded table of values that no chart draws. The page's script saves it as CSV under this name.
+  public static String data(String name, Table data) {
+    return "<details class=\"data\" data-name=\"" + name + "\"><summary>Data table</summary>\n" + data.unfolded()
+        + "</details>\n";
+  }
+
   /// The folded table, from which the page's script takes tooltips and CSV, with the name and caption for saving.
   private static String data(String name, String caption, Table data) {
     return "<details class=\"data\" data-name=\"" + name + "\" data-caption=\"" + Text.escape(caption)

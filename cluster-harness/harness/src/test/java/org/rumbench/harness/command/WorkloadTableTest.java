@@ -1,16 +1,21 @@
 package org.rumbench.harness.command;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.rumbench.harness.command.SiteLinks.matches;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.RunText;
@@ -77,6 +82,20 @@ class WorkloadTableTest {
     assertThat(figures.answer()).containsExactly("table.svg");
     assertThat(figures.files().get("table.svg")).contains("0 0 1280 720", "<tspan class=\"leading\">1.08<");
     assertThat(figures.files().get("table.txt")).contains("prepared stores");
+  }
+
+  /// The page's script saves every data table as CSV.
+  @Test
+  void theDataTableHasARowForEachValue() throws IOException {
+    StoredRun run = load(SUITE);
+    ValueTable table = requireNonNull(WhatIf.answer(run.record(), Studies.views(run)).byWorkload());
+    String page = ReportPage.render(run, Studies.views(run));
+    String answer = page.substring(page.indexOf("id=\"answer\""), page.indexOf("</section>"));
+    List<String> rows = matches("(?s)<details class=\"data\" data-name=\"table\">(.*?)</details>", answer).stream()
+        .flatMap(data -> Stream.of(data.split("<tr><th scope=\"row\">")).skip(1)).toList();
+
+    assertThat(rows).hasSize((int) table.values().count())
+        .anyMatch(row -> row.matches("Load<td>bitcask<td>.*rite amplification.*, ×<td>1.08<td>best<td>"));
   }
 
   @Test
