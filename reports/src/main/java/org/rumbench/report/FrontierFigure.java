@@ -51,7 +51,7 @@ final class FrontierFigure {
       legend.add(new Figures.Key(Legend.NOTE, "Crosses are external engines."));
     }
     return dots.isEmpty() ? "" : view.figures().half(frontier.title() + "; rings mark defaults",
-        view.conditionsOfAll(), "", legend,
+        view.conditions().of(frontier.drawn()), "", legend,
         new LineChart(frontier.title(),
             new LineChart.Axis(frontier.xTitle(), ticks(dots), false, LineChart.Points.EXACT),
             frontier.yTitle(), false, series),

@@ -16,8 +16,8 @@ final class GridFigure {
     List<TileChart.Row> rows = grid.rows().stream()
         .map(row -> new TileChart.Row(row.name(), row.tiles().stream().map(tile -> tile(view, tile)).toList()))
         .toList();
-    return view.figures().wide(
-        grid.title(), view.conditionsOfAll(), List.of(), new TileChart(grid.title(), grid.columns(), rows), data);
+    return view.figures().wide(grid.title(), view.conditions().of(grid.drawn()), List.of(),
+        new TileChart(grid.title(), grid.columns(), rows), data);
   }
 
   private static TileChart.Tile tile(View view, StudyView.Tile tile) {

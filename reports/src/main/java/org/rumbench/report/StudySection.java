@@ -124,7 +124,7 @@ final class StudySection {
       case StudyView.Details details -> Page.folded(details.title(), block(view, details.content(), metrics));
       case StudyView.MetricTable table -> table.columns().stream().gather(Gatherers.windowFixed(MOST_COLUMNS))
           .map(columns -> table(table, columns)).collect(Collectors.joining());
-      case StudyView.Curves curves -> curves(view, curves, view.summaries(), metrics, false);
+      case StudyView.Curves curves -> curves(view, curves, metrics, false, List.of());
       case StudyView.Frontier frontier -> FrontierFigure.html(view, frontier);
       case StudyView.Grid grid -> GridFigure.html(view, grid);
       case StudyView.TextRows rows -> {
@@ -173,16 +173,10 @@ final class StudySection {
         value == Math.rint(value) ? whole : plain.text(), plain.detail(), isBad ? "bad" : plain.style());
   }
 
-  /// The legend has the warnings of `drawn` on `metrics`.
+  /// Curves in front of the dropped rounds, if they are over time. The legend has the warnings on `metrics`.
   static String curves(
-      View view, StudyView.Curves curves, List<CellSummary> drawn, List<Metric> metrics, boolean isWide) {
-    return curves(view, curves, drawn, metrics, isWide, List.of());
-  }
-
-  /// Curves over time, in front of the dropped rounds.
-  static String curves(
-      View view, StudyView.Curves curves, List<CellSummary> drawn, List<Metric> metrics, boolean isWide,
-      List<DroppedRounds> dropped) {
+      View view, StudyView.Curves curves, List<Metric> metrics, boolean isWide, List<DroppedRounds> dropped) {
+    List<CellSummary> drawn = curves.drawn();
     CurveTable data = new CurveTable(curves);
     boolean hasMarkers = curves.lines().stream().allMatch(line -> line.isForecast() || line.points().size() <= MOST_MARKERS);
     List<String> designs = curves.lines().stream().filter(line -> !line.isForecast()).map(StudyView.Line::design).toList();
@@ -263,8 +257,8 @@ final class StudySection {
     List<Figures.Key> legend = parts.stream().map(part -> new Figures.Key("bar " + style.apply(part), part)).toList();
     return parts.isEmpty()
         ? ""
-        : view.figures().wide(stacks.title(), view.conditionsOfAll(),
-            WarningLegend.append(legend, view.summaries(), metrics),
+        : view.figures().wide(stacks.title(), view.conditions().of(stacks.drawn()),
+            WarningLegend.append(legend, stacks.drawn(), metrics),
             new BarChart(stacks.title(), stacks.unit().matches("[^ ]{1,5}") ? axis(stacks.title(), stacks.unit()) : stacks.unit(), bars), data);
   }
 }

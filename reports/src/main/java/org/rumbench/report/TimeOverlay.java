@@ -87,7 +87,7 @@ record TimeOverlay(View view, Map<String, SortedMap<Double, Double>> tails) {
   }
 
   private void add(Choice choice, SortedMap<String, String> point, Column column) {
-    TimeCurves curves = new TimeCurves();
+    TimeCurves curves = new TimeCurves(view.at(point).stream().map(WarningLegend::shownRepeat).toList());
     Set<String> names = new LinkedHashSet<>();
     Set<DroppedRounds> dropped = new LinkedHashSet<>();
     for (CellSummary summary : view.at(point)) {
@@ -106,6 +106,6 @@ record TimeOverlay(View view, Map<String, SortedMap<Double, Double>> tails) {
     List<Metric> metrics =
         column.metric.isTimed() ? names.stream().map(column.metric::in).toList() : List.of(column.metric);
     choice.add(title, StudySection.curves(view, curves.chart(title, xTitle, column.unit, column.metric.isLatency()),
-        view.at(point).stream().map(WarningLegend::shownRepeat).toList(), metrics, true, List.copyOf(dropped)));
+        metrics, true, List.copyOf(dropped)));
   }
 }

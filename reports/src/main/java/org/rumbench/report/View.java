@@ -78,8 +78,7 @@ record View(
     return List.copyOf(designs);
   }
 
-  /// Whether there are so many lines and charts that each shows only what matters most; the files next to the page have
-  /// the rest.
+  /// Whether there are so many lines and charts that each shows only what matters most.
   boolean isLarge() {
     return summaries.size() > MANY;
   }

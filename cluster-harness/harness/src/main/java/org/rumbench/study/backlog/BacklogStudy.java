@@ -122,7 +122,7 @@ public final class BacklogStudy implements Study {
   }
 
   private static StudyView.Block chart(StoredRun run, String design, List<CellSummary> own) {
-    TimeCurves curves = new TimeCurves();
+    TimeCurves curves = new TimeCurves(own);
     for (CellSummary summary : own) {
       Cell cell = summary.shown();
       curves.add(summary.sweep().isEmpty() ? design : summary.pointName(), design, TimeCurves.of(run.timeline(), cell,

@@ -134,6 +134,6 @@ final class FlashView {
       parts.put("Relocated by the drive", summary.median(total) - host);
       bars.add(new StudyView.Bar(summary.design(), summary.design(), parts));
     }
-    return new StudyView.Stacks(total.title() + suffix, "bytes per client byte", bars);
+    return new StudyView.Stacks(total.title() + suffix, "bytes per client byte", bars, summaries);
   }
 }

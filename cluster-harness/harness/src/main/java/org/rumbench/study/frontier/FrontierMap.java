@@ -56,7 +56,8 @@ record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> boun
         rows.add(new StudyView.GridRow(space.words() + " up to " + FrontierView.plain(bound) + variant, tiles));
       }
     });
-    return new StudyView.Grid("Least write amplification within a bound on " + space.words(), "bound", points, rows);
+    return new StudyView.Grid("Least write amplification within a bound on " + space.words(), "bound", points, rows,
+        summaries.stream().filter(FrontierView::isOnEqualTerms).toList());
   }
 
   private static StudyView.Tile tile(List<FrontierCurve> curves, double bound) {

@@ -77,11 +77,14 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
   }
 
   private StudyView.Block chart(String over, String xTitle, Metric x) {
+    List<CellSummary> drawn =
+        summaries.stream().filter(each -> isOnEqualTerms(each) && Double.isFinite(value(each, x))).toList();
     return new StudyView.Frontier("Write amplification over " + over, xTitle, "write amplification",
-        summaries.stream().filter(each -> isOnEqualTerms(each) && Double.isFinite(value(each, x)))
+        drawn.stream()
             .map(each -> new StudyView.Dot(
                 each.design(), arguments(each), value(each, x), value(each, WRITE), step(each).equals("0")))
-            .toList());
+            .toList(),
+        drawn);
   }
 
   private Optional<CellSummary> best(String design, double bound) {

@@ -168,6 +168,7 @@ public final class GossipStudy implements Study {
     return new StudyView.Curves(
         metric.title(), "members", new TreeMap<>(), metric.unit(), metric.equals(MESSAGES) || metric.equals(TRAFFIC),
         summaries.stream().map(each -> new StudyView.Line(name(each, summaries), each.design(), series(each, metric)))
-            .toList());
+            .toList(),
+        summaries);
   }
 }

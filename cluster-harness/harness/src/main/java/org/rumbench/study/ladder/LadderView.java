@@ -172,7 +172,7 @@ final class LadderView {
     }
     String title = chart.metric.title() + (point.getFirst().shown().isSimulated() ? " (modelled)" : "")
         + (point.getFirst().shown().hasEmulatedDisk() ? " (emulated)" : "");
-    return new StudyView.Curves(title, "offered rate, op/s", new TreeMap<>(), "ms", true, lines);
+    return new StudyView.Curves(title, "offered rate, op/s", new TreeMap<>(), "ms", true, lines, point);
   }
 
   /// A point for each step that all repeats sustained: the median of only those that kept up would flatter the design.

@@ -133,7 +133,7 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
 
   private StudyView.Curves curves(
       String title, String unit, boolean isLog, Function<Cell, ToDoubleFunction<TimelineRow>> values) {
-    TimeCurves curves = new TimeCurves();
+    TimeCurves curves = new TimeCurves(summaries);
     for (CellSummary summary : summaries) {
       Cell cell = summary.shown();
       List<Phase> phases = cell.phases().stream().filter(Phase::isMeasured).toList();

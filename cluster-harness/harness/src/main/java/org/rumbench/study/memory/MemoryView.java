@@ -36,7 +36,7 @@ final class MemoryView {
     List<StudyView.Block> blocks = new ArrayList<>();
     if (!measured.isEmpty()) {
       blocks.add(new StudyView.Stacks(
-          "Memory per node after the first phase", "MiB", measured.stream().map(MemoryView::bar).toList()));
+          "Memory per node after the first phase", "MiB", measured.stream().map(MemoryView::bar).toList(), measured));
     }
     byPoint.forEach((point, columns) -> blocks.add(
         StudyView.MetricTable.of("Memory and device reads" + (point.isEmpty() ? "" : ": " + point), columns, rows)));

@@ -104,7 +104,7 @@ final class OutageView {
   private static StudyView.Curves timeline(
       StoredRun run, Fault fault, List<CellSummary> columns, String title, String unit, boolean isLog,
       ToDoubleFunction<TimelineRow> value) {
-    TimeCurves curves = new TimeCurves();
+    TimeCurves curves = new TimeCurves(columns);
     TreeSet<Double> seconds = new TreeSet<>(Set.of(0.0, 1.0));
     for (CellSummary summary : columns) {
       Outage outage = fault.in(summary);
@@ -138,6 +138,6 @@ final class OutageView {
             summary.name() + ", " + OutageStudy.stageName(stage.kind()) + ", " + seconds + " s", summary.design(), parts));
       }
     }
-    return new StudyView.Stacks("Bytes written by all nodes, one repeat", "MiB/s", bars);
+    return new StudyView.Stacks("Bytes written by all nodes, one repeat", "MiB/s", bars, columns);
   }
 }

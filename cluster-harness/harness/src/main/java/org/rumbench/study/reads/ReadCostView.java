@@ -37,7 +37,8 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
         .map(point -> new StudyView.GridRow(point, designs.stream().map(design -> tile(point, design)).toList()))
         .toList();
     return new StudyView(ReadCostStudy.NAME, "What reads cost", finding(points) + obstacles(), true, List.of(
-        new StudyView.Grid("File reads and bytes per get or scan; the fewest reads are tinted", "point", designs, rows),
+        new StudyView.Grid(
+            "File reads and bytes per get or scan; the fewest reads are tinted", "point", designs, rows, summaries),
         new StudyView.Details("Every value",
             new StudyView.MetricTable("Every value", summaries, List.of(READS, BYTES, Metric.MEMORY_PEAK_PER_NODE))),
         new StudyView.Note("Reads that the engine's cache answers are not counted. Reads of paged indexes are. "

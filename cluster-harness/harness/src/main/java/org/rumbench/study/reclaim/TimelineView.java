@@ -16,7 +16,7 @@ import org.rumbench.result.StudyResult;
 record TimelineView(String study, List<CellSummary> summaries) {
   /// One series of every design, from the repeat that the report shows; empty if no design has it.
   Optional<StudyView.Block> chart(String series, String title, String unit) {
-    TimeCurves curves = new TimeCurves();
+    TimeCurves curves = new TimeCurves(summaries);
     summaries.forEach(each -> curves.add(name(each), each.design(), points(each, series)));
     if (series.equals(SpaceTimeline.DISK) && hasDistinctDesigns()) {
       curves.add("live data", "live data", points(summaries.getFirst(), SpaceTimeline.LIVE));

@@ -81,11 +81,12 @@ record QuorumTail(CellSummary oneNode, List<CellSummary> clusters) {
   }
 
   StudyView.Block chart() {
-    List<StudyView.Bar> bars = Stream.concat(Stream.of(oneNode), clusters.stream())
+    List<CellSummary> drawn = Stream.concat(Stream.of(oneNode), clusters.stream()).toList();
+    List<StudyView.Bar> bars = drawn.stream()
         .sorted(Comparator.comparingDouble(QuorumTail::p99Millis))
         .map(each -> new StudyView.Bar(each.pointName() + mark(List.of(each)), each.design(),
             new LinkedHashMap<>(Map.of("read p99", p99Millis(each)))))
         .toList();
-    return new StudyView.Stacks("Read p99 of " + oneNode.design() + " at the client", "ms", bars);
+    return new StudyView.Stacks("Read p99 of " + oneNode.design() + " at the client", "ms", bars, drawn);
   }
 }

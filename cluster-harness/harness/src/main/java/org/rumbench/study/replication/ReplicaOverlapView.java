@@ -46,7 +46,13 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
   static StudyView.Grid grid(List<ReplicaOverlapView> devices) {
     return new StudyView.Grid(
         "Overlap of background work, and the gain from asking all replicas; gains are tinted",
-        "", devices.getFirst().designs(), devices.stream().flatMap(each -> each.rows().stream()).toList());
+        "", devices.getFirst().designs(), devices.stream().flatMap(each -> each.rows().stream()).toList(),
+        devices.stream().flatMap(ReplicaOverlapView::drawn).toList());
+  }
+
+  private Stream<CellSummary> drawn() {
+    List<String> points = Stream.of(QUORUM, ASK_ALL, JITTER, JITTER_ASK_ALL).map(prefix::concat).toList();
+    return summaries.stream().filter(each -> points.contains(pointOf(each)));
   }
 
   private static String pointOf(CellSummary summary) {

@@ -45,8 +45,8 @@ record DataSizeView(List<CellSummary> summaries) {
       List<StudyView.Line> measured = designs().stream().map(design -> measured(design, metric)).toList();
       List<StudyView.Line> forecast = designs().stream().map(design -> forecast(design, metric)).toList();
       List<StudyView.Line> lines = Stream.concat(measured.stream(), forecast.stream()).toList();
-      blocks.add(
-          new StudyView.Curves(Headlines.title(metric), "loaded data, MB", ticks(lines), metric.unit(), false, lines, true));
+      blocks.add(new StudyView.Curves(
+          Headlines.title(metric), "loaded data, MB", ticks(lines), metric.unit(), false, lines, true, summaries));
       List<String> changes = changes(measured, (one, other, megabytes) ->
           PairVerdict.of(metric, at(one, megabytes), at(other, megabytes)).isDecided());
       if (!changes.isEmpty()) {
@@ -101,7 +101,7 @@ record DataSizeView(List<CellSummary> summaries) {
         .filter(Double::isFinite).max();
     return error.isEmpty() ? List.of() : List.of(
         new StudyView.Curves("Write amplification, measured and forecast from keys alone", "loaded data, MB",
-            ticks(lines), "", false, lines, true),
+            ticks(lines), "", false, lines, true, summaries),
         new StudyView.Note(String.format(Locale.ROOT, "A forecast from keys runs the compaction policy on the "
             + "workload's keys without values. Its largest error at the measured sizes is %.1f %%.",
             error.getAsDouble())));

@@ -40,14 +40,14 @@ final class SlowRequestView {
     for (String phase : phases) {
       boolean hasDroppedRounds = includesDroppedRounds(summaries, phase);
       String title = "Slowest 1 % of requests in phase " + phase + (hasDroppedRounds ? ", with dropped rounds" : "");
-      List<StudyView.Bar> bars =
-          summaries.stream().map(summary -> bar(summary, phase)).filter(bar -> !bar.parts().isEmpty()).toList();
+      List<CellSummary> drawn = summaries.stream().filter(summary -> !bar(summary, phase).parts().isEmpty()).toList();
+      List<StudyView.Bar> bars = drawn.stream().map(summary -> bar(summary, phase)).toList();
       if (!bars.isEmpty()) {
         finding = backgroundWork(summaries, phase) + "Largest part of the slowest 1 % of requests in phase " + phase
             + ": " + largestParts(bars) + "."
             + (hasDroppedRounds ? " Unlike the percentiles, this includes the rounds that were dropped." : "")
             + summaries.stream().map(summary -> caveats(summary, phase)).collect(Collectors.joining());
-        blocks.add(new StudyView.Stacks(title + ": mean response time by cause", "ms", bars));
+        blocks.add(new StudyView.Stacks(title + ": mean response time by cause", "ms", bars, drawn));
       }
       blocks.add(table(title, summaries, phase, Stream.of(SlowRequestStudy.REQUESTS, SlowRequestStudy.MEAN,
           SlowRequestStudy.BACKGROUND_SLOW, SlowRequestStudy.BACKGROUND_ALL, SlowRequestStudy.STORAGE_SHARE,

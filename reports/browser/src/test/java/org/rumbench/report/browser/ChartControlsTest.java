@@ -65,7 +65,7 @@ class ChartControlsTest {
         new StudyView.Dot("leveled", "ratio \"8\", slow", 1.51, 810, false),
         new StudyView.Dot("bitcask", "40 %", 1.5, 266, true), new StudyView.Dot("bitcask", "60 %", 2.4, 141, false));
     List<StudyView> studies = List.of(new StudyView("frontier", "Frontier", "A finding.", false,
-        List.of(new StudyView.Frontier("Writes over space", "space, ×", "writes, ×", dots))));
+        List.of(new StudyView.Frontier("Writes over space", "space, ×", "writes, ×", dots, List.of()))));
     Files.writeString(root.resolve("report.html"), ReportPage.render(run, studies));
     Files.writeString(root.resolve("site.html"),
         ReportPage.renderBeside(

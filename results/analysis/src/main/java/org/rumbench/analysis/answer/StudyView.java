@@ -32,6 +32,8 @@ public record StudyView(String name, String title, String finding, boolean isLea
   }
 
   /// A part of a view.
+  ///
+  /// A chart lists the cells that it has `drawn`. Its caption and its warnings come from those alone.
   public sealed interface Block {}
 
   /// The metrics whose cards are the study's chart on the first screen. Without it, that is its first chart.
@@ -88,10 +90,12 @@ public record StudyView(String name, String title, String finding, boolean isLea
   /// from 0.
   public record Curves(
       String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines,
-      boolean isLogX) implements Block {
+      boolean isLogX, List<CellSummary> drawn) implements Block {
     /// A chart with a linear horizontal axis.
-    public Curves(String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines) {
-      this(title, xTitle, xTicks, yUnit, isLogY, lines, false);
+    public Curves(
+        String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines,
+        List<CellSummary> drawn) {
+      this(title, xTitle, xTicks, yUnit, isLogY, lines, false, drawn);
     }
   }
 
@@ -108,7 +112,8 @@ public record StudyView(String name, String title, String finding, boolean isLea
   }
 
   /// One cost over another. Each design's points are joined unless another of them is as good in both.
-  public record Frontier(String title, String xTitle, String yTitle, List<Dot> dots) implements Block {}
+  public record Frontier(String title, String xTitle, String yTitle, List<Dot> dots, List<CellSummary> drawn)
+      implements Block {}
 
   /// A point of a [Frontier]: one setting of a design.
   public record Dot(String design, String setting, double x, double y, boolean isDefault) {
@@ -120,7 +125,9 @@ public record StudyView(String name, String title, String finding, boolean isLea
   }
 
   /// A grid of short texts, each in the colour of a design. The terminal prints it as a table.
-  public record Grid(String title, String columnTitle, List<String> columns, List<GridRow> rows) implements Block {
+  public record Grid(
+      String title, String columnTitle, List<String> columns, List<GridRow> rows, List<CellSummary> drawn)
+      implements Block {
     /// The same as a table.
     public TextRows asRows() {
       return new TextRows(title, Stream.concat(Stream.of(columnTitle), columns.stream()).toList(), rows.stream()
@@ -150,7 +157,7 @@ public record StudyView(String name, String title, String finding, boolean isLea
   }
 
   /// Stacked bars; parts of the same name have the same colour.
-  public record Stacks(String title, String unit, List<Bar> bars) implements Block {}
+  public record Stacks(String title, String unit, List<Bar> bars, List<CellSummary> drawn) implements Block {}
 
   /// One bar of a design: values by the name of the part.
   public record Bar(String name, String design, SequencedMap<String, Double> parts) {}

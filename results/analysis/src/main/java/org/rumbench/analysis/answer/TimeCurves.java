@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
@@ -18,6 +19,12 @@ public final class TimeCurves {
   private static final double TOLERANCE_SECONDS = 0.05;
 
   private final List<StudyView.Line> lines = new ArrayList<>();
+  private final List<CellSummary> drawn;
+
+  /// A chart of these cells, without lines yet.
+  public TimeCurves(List<CellSummary> drawn) {
+    this.drawn = drawn;
+  }
 
   /// A column of the timeline, by the end of each whole second since the start of the first of these phases. The time
   /// between two phases is left out, as are the seconds whose value is NaN.
@@ -66,6 +73,6 @@ public final class TimeCurves {
   /// The chart, with these ticks.
   public StudyView.Curves chart(
       String title, String xTitle, SortedMap<Double, String> ticks, String unit, boolean isLog) {
-    return new StudyView.Curves(title, xTitle, ticks, unit, isLog, List.copyOf(lines));
+    return new StudyView.Curves(title, xTitle, ticks, unit, isLog, List.copyOf(lines), drawn);
   }
 }
