@@ -116,6 +116,12 @@ const unreadable = () => [...document.querySelectorAll("figure svg")].filter(vis
   || svg.getBoundingClientRect().right > svg.closest("figure").getBoundingClientRect().right)
   .map((svg) => svg.ariaLabel);
 
+// First columns that stay in place and leave under a quarter of the width for the values that scroll.
+const coveredValues = () => [...document.querySelectorAll("#pairs .scroll")].filter(visible)
+  .filter((box) => box.scrollWidth > box.clientWidth)
+  .filter((box) => box.querySelector("tbody th")?.offsetWidth > 0.75 * box.clientWidth)
+  .map((box) => box.querySelector("tbody th").textContent);
+
 // Contrast after the rules of WCAG.
 const luminance = (colour) => {
   const [r, g, b] = colour.match(/[\d.]+/g).map((part) => part / 255).map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4));

@@ -132,6 +132,7 @@ class ReportInBrowserTest {
       var _ = ask("document.querySelectorAll('details:not(.data)').forEach((each) => each.open = true) ?? 0");
       softly.assertThat(ask("cutLabels()")).as(where).isEqualTo(List.of());
       softly.assertThat(ask("coveredPhases()")).as(where).isEqualTo(List.of());
+      softly.assertThat(ask("coveredValues()")).as(where).isEqualTo(List.of());
       softly.assertThat(ask("unreadable()")).as(where).isEqualTo(List.of());
       softly.assertThat(ask("overlappingLabels()")).as(where).isEqualTo(List.of());
       softly.assertThat(ask("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
