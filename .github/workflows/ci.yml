@@ -33,7 +33,7 @@ jobs:
           - {name: quarter 3, arguments: --quarter 3}
     runs-on: ubuntu-latest
     timeout-minutes: ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && 300 || 90 }}
-    # Debian 12 packages Chromium with its driver, Java 17 for Cassandra, and Maven 3.8, the oldest that we support.
+    # Debian 12 packages Chromium with its driver, and Java 17 for Cassandra.
     container:
       image: debian:12
       # Logs are not mapped on the container's overlayfs, so their tests need a volume.
@@ -62,6 +62,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - uses: ./.github/actions/maven
       - uses: actions/cache@v5
         with:
           path: /root/.m2/repository
@@ -95,6 +96,7 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: ./.github/actions/maven
       - run: mvn -B verify
       - run: ./rumbench run tour
       - if: failure()

@@ -36,7 +36,7 @@
       <plugin>
         <groupId>io.github.git-commit-id</groupId>
         <artifactId>git-commit-id-maven-plugin</artifactId>
-        <version>9.0.2</version>
+        <version>10.1.1</version>
         <executions>
           <execution>
             <id>commit</id>

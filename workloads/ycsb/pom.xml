@@ -38,19 +38,19 @@
     <dependency>
       <groupId>org.apache.htrace</groupId>
       <artifactId>htrace-core4</artifactId>
-      <version>4.1.0-incubating</version>
+      <version>4.2.0-incubating</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.codehaus.jackson</groupId>
       <artifactId>jackson-mapper-asl</artifactId>
-      <version>1.9.4</version>
+      <version>1.9.13</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.codehaus.jackson</groupId>
       <artifactId>jackson-core-asl</artifactId>
-      <version>1.9.4</version>
+      <version>1.9.13</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
