@@ -10,8 +10,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -155,6 +158,20 @@ class NodeCommandTest {
     client("put k " + "x".repeat(20_000)).expectOneLine(2, "cluster.maxRecordBytes");
     client("get k --level two").expectOneLine(2, "one of one, quorum");
     client("leave 7").expectOneLine(2, "not a member");
+  }
+
+  @Test
+  void aRequestThatCannotBeSentThrowsInItsCaller() {
+    nodes.cluster(ports.subList(0, 1), " --set durability=buffered");
+    try (RemoteCluster cluster = RemoteCluster.connect(ports.getFirst())) {
+      ClientOperation beyondItsBuffer = new ClientOperation().get(new UnsafeBuffer(new byte[1]), 0, 2);
+
+      assertThat(CompletableFuture.supplyAsync(() -> cluster.execute(beyondItsBuffer, ClientOperation::isFound)))
+          .failsWithin(Duration.ofSeconds(20))
+          .withThrowableOfType(ExecutionException.class)
+          .withCauseInstanceOf(IndexOutOfBoundsException.class);
+      assertThat(cluster.get(new byte[1], ConsistencyLevel.ONE)).isEmpty();
+    }
   }
 
   @Test

@@ -130,8 +130,9 @@ public final class RemoteCluster implements AutoCloseable {
       }
       return result.apply(Replies.succeeded(done));
     });
-    client.submitFromOutside(operation, ended::complete);
-    return TcpLoop.await(value);
+    CompletableFuture<Void> sent =
+        CompletableFuture.runAsync(() -> client.submit(operation, ended::complete), loop.executor());
+    return TcpLoop.await(sent.thenCompose(_ -> value));
   }
 
   /// The asynchronous client underneath, for [ClusterClient#submitFromOutside].
