@@ -63,6 +63,9 @@ public final class DeviceSettings {
       "write-back requests in flight per device; 0: no bound; with direct reads " + ASSUMED_DEPTH + " unless it or "
           + FILE_DEPTH + " is set").within(0, 4096).with(Key.Trait.SWITCH);
 
+  public static final Key<Boolean> DIRECT_READS = bool("device.directReads", false,
+      "model storage=direct-reads: reads bypass the page cache, and the budget's read cache replaces it");
+
   /// What `calibrate` fits to a single queue. Its earlier files have these keys, `cloud` and no burst.
   private static final Set<String> CALIBRATED = Set.of("device.readBytesPerSecond", "device.writeBytesPerSecond",
       "device.readIops", "device.writeIops", "device.latencyMicros", "device.syncMicros");
@@ -75,8 +78,7 @@ public final class DeviceSettings {
   private static final List<Key<?>> OF_DEVICE = List.of(
       choice("device.order", "arrival", List.of("arrival", "reads-first"),
           "order of the device's queue; reads-first: reads for clients pass all other requests"),
-      bool("device.directReads", false,
-          "model storage=direct-reads: reads bypass the page cache, and the budget's read cache replaces it"),
+      DIRECT_READS,
       count("device.readBytesPerSecond", 0, "read bandwidth" + PRESET).within(100_000, MAX_RATE),
       count("device.writeBytesPerSecond", 0, "write bandwidth" + PRESET).within(100_000, MAX_RATE),
       count("device.readIops", 0, "random 4 KiB reads per second" + PRESET).within(10, MAX_RATE),
@@ -157,7 +159,7 @@ public final class DeviceSettings {
     return !isOn(settings)
         ? null
         : new HostModel(model(settings), settings.text("device.order").equals("reads-first"),
-            cacheBytes, settings.booleanOf("device.directReads"),
+            cacheBytes, DIRECT_READS.in(settings),
             settings.longOf("device.writeBackBytes"), settings.intOf(FILE_DEPTH),
             settings.doubleOf("device.dirtyShare"), settings.intOf("cpu.cores"), settings.doubleOf("cpu.nanosPerByte"),
             TOTAL_DEPTH.in(settings).intValue());
@@ -199,7 +201,7 @@ public final class DeviceSettings {
             ? given.text("device.latencyMicros")
             : micros(preset.writeLatencyNanos()))
         .forEach((key, value) -> implied.put(key, value.toString()));
-    if (given.booleanOf("device.directReads") || Emulation.isOn(given)) {
+    if (DIRECT_READS.in(given) || Emulation.isOn(given)) {
       implied.putAll(WRITE_BACK_OF_DIRECT_READS);
       if (!point.isSet(FILE_DEPTH)) {
         implied.put(TOTAL_DEPTH.name(), Integer.toString(ASSUMED_DEPTH));
