@@ -60,8 +60,11 @@ final class BareRocksdb implements StoreRows.Contestant {
   public List<Map.Entry<byte[], byte[]>> scan(byte[] from, int limit) {
     List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
     try (RocksIterator cursor = database.newIterator()) {
-      for (cursor.seek(from); entries.size() < limit && cursor.isValid(); cursor.next()) {
+      for (cursor.seek(from); cursor.isValid(); cursor.next()) {
         entries.add(Map.entry(cursor.key(), cursor.value()));
+        if (entries.size() == limit) {
+          break;
+        }
       }
     }
     return entries;

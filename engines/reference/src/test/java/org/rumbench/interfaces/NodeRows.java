@@ -55,6 +55,7 @@ final class NodeRows {
     Rounds.heading("""
         # One or three nodes of leveled with their defaults and the Java client at QUORUM, beside one Redis %s with a
         # connection per thread. Both fsync each write before they answer. Keys are uniform; all is on loopback.
+        # The nodes' compactions can last into the turn of Redis.
         """.formatted(VERSION.matcher(version).results().findFirst().orElseThrow().group(1)));
     for (int nodes : selected.stream().map(Row::nodes).distinct().toList()) {
       List<Row> rows = selected.stream().filter(row -> row.nodes() == nodes).toList();

@@ -19,9 +19,10 @@ final class StoreRows {
   static final String TERMS = """
       # Store beside RocksDB's Java binding. As far as a design has these parts, both have RocksDB's default sizes
       # (memtable and SSTables 64 MiB, base level 256 MiB, blocks 4 KiB, block cache 32 MiB), a Bloom filter of 10 bits
-      # per key and no compression.
-      # put fills a new store through its log, without fsync, and includes the flush and compactions that are then due.
-      # synced-put fsyncs. get and scan (50 records) draw uniform keys of a settled store in the page cache.
+      # per key and no compression. These are not the default sizes of Store.
+      # put fills a new store through its log, without fsync. It includes one flush, and is too short for a compaction.
+      # synced-put fsyncs. get and scan (50 records) draw uniform keys of a settled store in the page cache. Values of
+      # 100 B also fit in the block cache.
       """;
   private static final int SCAN_RECORDS = 50;
   private static final String PEER = "rocksdb";

@@ -13,6 +13,7 @@ final class YcsbRows {
       # The stock YCSB client, workload A with as many operations as 1 KB records, by its own RunTime in a new JVM each
       # time. Ours is leveled with its defaults, as one engine or three replicas. The peer is a thin binding of one
       # RocksDB with its default sizes, a 10-bit Bloom filter and no compression. Neither fsyncs its log.
+      # Opening, settling and closing are not timed. A load fits in RocksDB's memtable, but not in ours.
       """;
   private static final Pattern RUN_TIME = Pattern.compile("\\[OVERALL], RunTime\\(ms\\), (\\d+)");
   private static final Pattern SUCCESSES = Pattern.compile("\\[(?:INSERT|READ|UPDATE)], Return=OK, (\\d+)");
