@@ -42,12 +42,15 @@ final class StoredDurations {
   }
 
   static String planned(ExperimentFile experiment) {
+    return TimeForecast.text(plannedSeconds(experiment));
+  }
+
+  static double plannedSeconds(ExperimentFile experiment) {
     ExperimentPlan plan = ExperimentPlan.of(experiment, Map.of(), Engines.all());
     Optional<QuickstartTails> tails = experiment.path().endsWith(QuickstartTails.QUICKSTART + ".yaml")
         ? QuickstartTails.of(experiment.path().resolveSibling(""), plan)
         : Optional.empty();
-    return TimeForecast.text(
-        TimeForecast.seconds(plan) + tails.map(each -> TimeForecast.seconds(each.plan())).orElse(0.0));
+    return TimeForecast.seconds(plan) + tails.map(each -> TimeForecast.seconds(each.plan())).orElse(0.0);
   }
 
   /// What precedes the duration in an experiment's line; empty if its file cannot be read.

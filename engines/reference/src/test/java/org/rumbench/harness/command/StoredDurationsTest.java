@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.planner.PinnedPlans;
@@ -35,6 +37,16 @@ class StoredDurationsTest {
       Files.write(file, lines);
     }
     assertThat(file).as("run this test with -Drewrite").hasContent(String.join("\n", lines));
+  }
+
+  /// The seconds were measured on an idle machine with two cores.
+  @ParameterizedTest
+  @CsvSource({"tour, 38", "quickstart, 225", "ycsb-suite, 305"})
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+  void theMainExperimentsArePlannedWithinAFactorOfTwo(String name, double measuredSeconds) {
+    ExperimentFile experiment = ExperimentFile.find(name, PinnedPlans.EXPERIMENTS);
+
+    assertThat(StoredDurations.plannedSeconds(experiment)).isBetween(measuredSeconds / 2, measuredSeconds * 2);
   }
 
   @Test
