@@ -1,6 +1,7 @@
 package org.rumbench.report;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +91,7 @@ public final class ReportPage {
         histograms.put(latency.file(), run.histogram(latency));
       }
     }
-    return histograms;
+    return Collections.unmodifiableMap(histograms);
   }
 
   /// Renders a run from its parts.

@@ -133,7 +133,7 @@ final class DriverMeeting {
     }
   }
 
-  /// Waits until all drivers have come to the next place, which `what` names for people, or until `isStopped`.
+  /// Waits until all drivers have come to the next place, which `what` names for people, or until `stopped`.
   void meet(String what, BooleanSupplier stopped) {
     isStopped = stopped;
     if (!share.isPart() || isStopped.getAsBoolean()) {

@@ -73,7 +73,7 @@ record CollectionPolicy(double deadFraction, double deadShare, long outputBytes,
       picked.add(candidate.id());
       moved += candidate.liveBytes();
     }
-    return picked;
+    return List.copyOf(picked);
   }
 
   /// Why segments were picked, the deadest of which is `first`; for people.

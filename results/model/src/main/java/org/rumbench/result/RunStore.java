@@ -129,7 +129,7 @@ public final class RunStore {
           .sorted(Comparator.comparing(entry -> entry.getFileName().toString()))
           .forEach(runs::add);
     }
-    return runs;
+    return List.copyOf(runs);
   }
 
   /// Loads a run directory; what is missing or malformed is refused with its file named.

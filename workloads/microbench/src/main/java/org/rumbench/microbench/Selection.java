@@ -117,7 +117,7 @@ record Selection(Options options) {
     if (ordered.length > 0) {
       passes.add(onlyScans().param(DESIGN, ordered).build());
     }
-    return passes;
+    return List.copyOf(passes);
   }
 
   private OptionsBuilder onlyScans() {

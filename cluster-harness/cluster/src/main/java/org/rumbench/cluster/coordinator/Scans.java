@@ -138,7 +138,7 @@ final class Scans {
       }
       chosen.addFirst(best);
     }
-    return chosen;
+    return List.copyOf(chosen);
   }
 
   /// By node, the partitions that it would bring closer to their quorums; null if the `covered` targets meet them all.

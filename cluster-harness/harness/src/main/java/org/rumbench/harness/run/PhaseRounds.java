@@ -243,7 +243,7 @@ final class PhaseRounds {
             PairedBlocks.burstFraction(histograms(own, operation), nanos)));
       }
     }
-    return values;
+    return List.copyOf(values);
   }
 
   private static Histogram total(List<Block> blocks, String operation) {

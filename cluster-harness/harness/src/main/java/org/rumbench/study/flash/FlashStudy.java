@@ -109,7 +109,7 @@ public final class FlashStudy implements Study {
           observed.applyAsDouble(FlashProbe.ERASES + label) / observed.applyAsDouble(FlashProbe.NODES)));
       values.add(new MetricValue(of(MAX_ERASES, variant), observed.applyAsDouble(FlashProbe.MAX_BLOCK_ERASES + label)));
     }
-    return values;
+    return List.copyOf(values);
   }
 
   /// Sums the ledger over the probe's window: the measured phases and the drain.

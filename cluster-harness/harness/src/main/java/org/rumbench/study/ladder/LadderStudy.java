@@ -1,6 +1,7 @@
 package org.rumbench.study.ladder;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,7 @@ public final class LadderStudy implements Study {
     long bound = settings.target().hasOwnNodes() ? RequestMemory.openLoopBound(fitted, phases) : Long.MAX_VALUE;
     phases.stream().filter(phase -> !phase.isClosed(settings)).forEach(step ->
         defaults.put(step.name() + ".inFlight", Long.toString(Math.min(bound, inFlight(fitted, step)))));
-    return defaults;
+    return Collections.unmodifiableMap(defaults);
   }
 
   /// Stalled writes keep their places in the driver until they time out. If those were all, reads would wait there.

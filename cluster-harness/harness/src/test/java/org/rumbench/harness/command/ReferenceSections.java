@@ -1,5 +1,6 @@
 package org.rumbench.harness.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -50,7 +51,7 @@ public class ReferenceSections {
     if (System.getProperty("rewrite") != null) {
       Files.writeString(PAGE, expected);
     }
-    assertThat(PAGE).as("run this test with -Drewrite").usingCharset("UTF-8").hasContent(expected);
+    assertThat(PAGE).as("run this test with -Drewrite").usingCharset(UTF_8).hasContent(expected);
   }
 
   void settingsTable(List<Setting> settings) {

@@ -65,6 +65,6 @@ final class Purger {
             && nodes.engine(id).stores(key, cluster.layout().fence()))
         .forEach(id -> found.add(new Violation("purge", "node " + id + " still stores " + key
             + " after a purge and a full compaction; its owners have " + owned, List.of()))));
-    return found;
+    return List.copyOf(found);
   }
 }

@@ -29,7 +29,7 @@ final class Fill {
         + (omitted > 0 ? ", of which these are the last:" : ":"));
     jobs.stream().skip(omitted).flatMap(job -> job.lines().stream())
         .forEach(line -> lines.add("  " + Words.escaped(line)));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /// Puts `key1` and so on in random order, up to the first failure, and returns a line on the outcome.

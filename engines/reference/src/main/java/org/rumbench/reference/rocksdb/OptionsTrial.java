@@ -1,5 +1,6 @@
 package org.rumbench.reference.rocksdb;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,7 @@ public record OptionsTrial(EffectiveOptions effective, String file) {
       response.put(COMPRESSES, Boolean.toString(effective.compresses()));
       response.put(MEMTABLES_PER_FLUSH, Integer.toString(effective.memtablesPerFlush()));
       response.put(BASELINE, effective.baseline());
-      return response;
+      return Collections.unmodifiableMap(response);
     } catch (IllegalArgumentException refusal) {
       return Map.of(REFUSAL, String.valueOf(refusal.getMessage()));
     }

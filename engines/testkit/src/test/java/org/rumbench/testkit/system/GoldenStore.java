@@ -55,7 +55,7 @@ public record GoldenStore(String generation, Script script, SortedMap<String, So
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private static GoldenStore read(Path path) throws IOException {

@@ -57,7 +57,7 @@ final class StaleReads {
         findings.add(new CostOfFreshReads(metric, paying));
       }
     }
-    return findings;
+    return List.copyOf(findings);
   }
 
   /// The condition of simulated stale reads; empty unless all points have the same slow links.

@@ -93,6 +93,6 @@ final class TimelineMerge {
           latest.spaceAllocatedBytes(), latest.spaceMeanBytes(), latest.memoryBytes(), latest.debtBytes(),
           latest.stallMillis(), second.gcMillis));
     }
-    return rows;
+    return List.copyOf(rows);
   }
 }

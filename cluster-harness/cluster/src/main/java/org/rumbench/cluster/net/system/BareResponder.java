@@ -56,6 +56,7 @@ final class BareResponder extends BareEnd {
   }
 
   @Override
+  @SuppressWarnings("IfChainToSwitch") // A switch on types would change the path that is timed.
   public void onFrame(Connection connection, UnsafeBuffer buffer, int offset, int length) {
     Message message = reader.read(buffer, offset, length);
     if (message instanceof ClientRead asked) {

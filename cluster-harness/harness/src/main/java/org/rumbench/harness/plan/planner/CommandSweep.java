@@ -3,6 +3,7 @@ package org.rumbench.harness.plan.planner;
 import static org.rumbench.harness.plan.Assignment.SWEEP_OPTION;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -100,7 +101,7 @@ public final class CommandSweep {
             varied.put(key, String.join(Provenance.BETWEEN_VALUES, texts));
           }
         });
-    return varied;
+    return Collections.unmodifiableMap(varied);
   }
 
   private List<Assignment> values(String name, String text) {

@@ -117,7 +117,7 @@ public final class TracePhases {
     if (position < replay.trace().summary().operations()) {
       notices.add(phases.getLast().name() + ".operations ends the trace early");
     }
-    return notices;
+    return List.copyOf(notices);
   }
 
   /// Whether the duration of a phase is known in advance, so that faults and membership changes can be timed.
