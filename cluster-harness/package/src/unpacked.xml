@@ -29,7 +29,7 @@
       <outputDirectory>results/published</outputDirectory>
       <includes>
         <include>*.args</include>
-        <include>*.csv</include>
+        <include>**/*.csv</include>
         <include>*.yaml</include>
         <include>claims.txt</include>
         <include>interfaces.txt</include>

@@ -14,6 +14,9 @@ import org.rumbench.result.StoredRun;
 
 /// Holds a page against its part of `results/published/claims.txt`, whose head describes the format.
 final class PageClaims {
+  /// The table of workloads with its notes, which is compared with its export as a whole.
+  static final String EXPORTED_TABLE = "(?s)\\|  \\|  \\| leveled.*?Rumbench\\srun\\sycsb-suite\\.";
+
   private static final Pattern SOURCE = Pattern.compile("\\{(.+?)}");
   private static final Pattern DECIMAL = Pattern.compile("(?<![\\w.-])\\d+[.,]\\d+(?![.\\d]*\\.\\d)");
 
@@ -35,7 +38,7 @@ final class PageClaims {
         RankingClaim.parse(line).counterExamples(requireNonNull(run)).forEach(pair -> faults.add(line + ": " + pair));
       }
     }
-    DECIMAL.matcher(unquoted.replaceAll("(?s)```.*?```|`[^`]*`", "")).results()
+    DECIMAL.matcher(unquoted.replaceAll(EXPORTED_TABLE + "|```.*?```|`[^`]*`", "")).results()
         .forEach(found -> faults.add("a number without a source: " + found.group()));
   }
 

@@ -5,23 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
-import org.rumbench.analysis.verdict.CheckRow;
-import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
-import org.rumbench.result.SourceKind;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.frontier.MeasuredCurve;
 
@@ -32,13 +27,12 @@ import org.rumbench.study.frontier.MeasuredCurve;
 /// - `basho-version` is the version of Bitcask in that table.
 /// - `row POINT METRIC` is a table cell for each of the four main designs; `rough` has two digits, not three.
 /// - `least METRIC DESIGN` and `most METRIC DESIGN` span the points without a rate limit, with two digits.
-/// - `paper NUMBER` is a number from the paper that the run repeats.
-/// - `throughput METRIC POINT` is that of `leveled`, and its ratios to RocksDB's binding and to `db_bench`.
-/// - `beside DESIGN SYSTEM SYSTEM` is a real system's write and space amplification, and its writes over those of the
-///   design's curve there: in `real-systems`, and then in `real-systems/uniform`. A system is an external engine,
-///   `basho:RULES`, a `WRITE@SPACE` from outside Rumbench, or `-` if it did not run.
+/// - `ratios PATTERN` spans the median ratios of the [InterfaceRatios] with such names.
+/// - `jmh BENCHMARK` is a table cell for each of the four main designs: JMH's score and error, in µs.
+/// - `beside DESIGN SYSTEM` is a real system's write and space amplification, and its writes over those of the
+///   design's curve there: in `real-systems`, and then in `real-systems/uniform`. A system is an external engine or
+///   `basho:RULES`.
 /// - `equal-space DESIGN RIVAL` is the design's default writes over those of the rival's curve at the same space.
-/// - `checks KIND` counts the checks of a [SourceKind]: passed, missed and with a warning.
 /// - `rate POINT` is the rate that every design is offered in the phase `run`.
 /// - `data` is the size of the data, with its unit.
 /// - `setup` is whether the run is simulated, or else on which CPU it was measured, and its commit.
@@ -47,9 +41,11 @@ import org.rumbench.study.frontier.MeasuredCurve;
 /// A warning that affects a number is added to `falseClaims`. [QuotedRun] says how points and variants are named.
 record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String> falseClaims) {
   private static final List<String> DESIGNS = List.of("leveled", "size-tiered", "bitcask", "wisckey");
+  private static final PublishedTable JMH = new PublishedTable("jmh/summary.csv");
+  private static final String JMH_CLASS = "EngineBenchmark.";
 
   static boolean isOneNumber(String source) {
-    return !source.matches("(row|rough|throughput|beside|checks|data|machine|setup)( .*)?");
+    return !source.matches("(row|rough|ratios|jmh|beside|data|machine|setup)( .*)?");
   }
 
   String of(String source) {
@@ -60,12 +56,11 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
       case "least" -> rounded(unlimited(quoted.metric(words[1]), words[2]).getMin(), 2);
       case "most" -> rounded(unlimited(quoted.metric(words[1]), words[2]).getMax(), 2);
       case "basho-version" -> BashoTable.version();
-      case "paper" -> words[1];
-      case "throughput" -> throughput(quoted.metric(words[1]), words[2]);
+      case "ratios" -> InterfaceRatios.span(words[1]);
+      case "jmh" -> cells(DESIGNS.stream().map(design -> jmh(words[1], design)));
       case "beside" -> cells(Stream.of(
-          in("real-systems").beside(words[1], words[2]), in("real-systems/uniform").beside(words[1], words[3])));
+          in("real-systems").beside(words[1], words[2]), in("real-systems/uniform").beside(words[1], words[2])));
       case "equal-space" -> atEqualSpace(words[1], words[2]);
-      case "checks" -> checks(SourceKind.valueOf(words[1]));
       case "rate" -> rate(words[1]);
       case "data" -> data();
       case "machine" -> machine();
@@ -98,13 +93,15 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
         .mapToDouble(each -> median(metric, each)).summaryStatistics();
   }
 
-  private String throughput(Metric metric, String point) {
-    CellSummary own = quoted.summary(point, "leveled");
-    PairVerdict pair = PairVerdict.of(metric, own, quoted.summary(point, "rocksdb-leveled"));
-    pair.warnings().forEach(warning -> falseClaims.add(pair.name() + " has the warning " + warning));
-    double ours = median(metric, own);
-    return cells(Stream.of(
-        rounded(ours, 3), pair.text().replace("×", ""), ratioRange(ours, quoted.dbBenchThroughputs(point))));
+  private static String jmh(String benchmark, String design) {
+    Map<String, String> row = Map.of("benchmark", JMH_CLASS + benchmark, "design", design, "unit", "ns/op");
+    assertThat(JMH.column("disturbed-forks", row)).as("disturbed forks of %s", row).isSubsetOf("0");
+    if (JMH.column("score", row).isEmpty()) {
+      return "n/a";
+    }
+    return Stream.of("score", "error")
+        .map(column -> rounded(Double.parseDouble(JMH.only(column, row)) / 1000, 2))
+        .collect(Collectors.joining(" ± "));
   }
 
   private QuotedNumbers in(String name) {
@@ -112,13 +109,7 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
   }
 
   private String beside(String design, String system) {
-    if (system.equals("-")) {
-      return "– | – | –";
-    }
-    String[] parts = system.split("[:@]", 2);
-    if (system.contains("@")) {
-      return beside(design, Double.parseDouble(parts[0]), Double.parseDouble(parts[1]));
-    }
+    String[] parts = system.split(":", 2);
     if (parts[0].equals("basho")) {
       boolean isUniform = "uniform".equals(run().provenance().configuration().get("workload.distribution"));
       String row = (isUniform ? "uniform " : "zipfian ") + parts[1];
@@ -140,12 +131,6 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     return rounded(median("0 frontier.write " + design) / curve.write(), 2);
   }
 
-  private static String ratioRange(double ours, double[] theirs) {
-    DoubleSummaryStatistics ratios = Arrays.stream(theirs).map(each -> ours / each).summaryStatistics();
-    return Stream.of(ratios.getMin(), ratios.getMax()).map(each -> rounded(each, 3)).distinct()
-        .collect(Collectors.joining(" to "));
-  }
-
   private static String cells(Stream<String> texts) {
     return texts.collect(Collectors.joining(" | "));
   }
@@ -157,13 +142,6 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
       }
       return each.doubts(metric).contains(MarkKind.OVER_BUDGET) ? "over budget" : rounded(median(metric, each), digits);
     }));
-  }
-
-  private String checks(SourceKind kind) {
-    List<CheckRow> all = CheckRow.of(run()).stream().filter(row -> row.expectation().kind() == kind).toList();
-    List<CheckRow> counted = all.stream().filter(row -> row.remark().isEmpty()).toList();
-    long passed = counted.stream().filter(row -> row.verdict() == CheckRow.Verdict.REPRODUCED).count();
-    return cells(LongStream.of(passed, counted.size() - passed, all.size() - counted.size()).mapToObj(Long::toString));
   }
 
   private String rate(String point) {

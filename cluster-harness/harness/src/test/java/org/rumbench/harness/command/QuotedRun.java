@@ -2,10 +2,6 @@ package org.rumbench.harness.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.rumbench.analysis.metric.CellSummary;
@@ -44,19 +40,6 @@ record QuotedRun(StoredRun stored, List<CellSummary> summaries) {
     assertThat(variants.size()).as("variants of %s in %s", base.name(), record().id()).isPositive()
         .isEqualTo(VariantCells.plannedCount(record(), base.design(), base.sweep()));
     return variants;
-  }
-
-  /// The operations per second in each run of `db_bench`.
-  double[] dbBenchThroughputs(String point) {
-    Path file = stored.directory().resolve("db_bench.csv");
-    try {
-      return Files.readAllLines(file).stream()
-          .filter(line -> line.startsWith(point + ","))
-          .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(',') + 1)))
-          .toArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static String pointOf(CellSummary summary) {
