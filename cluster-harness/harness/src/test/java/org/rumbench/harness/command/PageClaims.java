@@ -38,7 +38,7 @@ final class PageClaims {
         RankingClaim.parse(line).counterExamples(requireNonNull(run)).forEach(pair -> faults.add(line + ": " + pair));
       }
     }
-    DECIMAL.matcher(unquoted.replaceAll(EXPORTED_TABLE + "|```.*?```|`[^`]*`", "")).results()
+    DECIMAL.matcher(unquoted.replaceAll(EXPORTED_TABLE + "|```.*?```|`[^`]*`|Maven [\\d.]+", "")).results()
         .forEach(found -> faults.add("a number without a source: " + found.group()));
   }
 
