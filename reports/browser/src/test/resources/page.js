@@ -116,8 +116,9 @@ const unreadable = () => [...document.querySelectorAll("figure svg")].filter(vis
   || svg.getBoundingClientRect().right > svg.closest("figure").getBoundingClientRect().right)
   .map((svg) => svg.ariaLabel);
 
-// First columns that stay in place and leave under a quarter of the width for the values that scroll.
-const coveredValues = () => [...document.querySelectorAll("#pairs .scroll")].filter(visible)
+// First columns that stay in place and leave under a quarter of the width for the values that scroll. A folded table
+// has a box too, as narrow as its summary.
+const coveredValues = () => [...document.querySelectorAll("#pairs .scroll")].filter((box) => box.checkVisibility())
   .filter((box) => box.scrollWidth > box.clientWidth)
   .filter((box) => box.querySelector("tbody th")?.offsetWidth > 0.75 * box.clientWidth)
   .map((box) => box.querySelector("tbody th").textContent);
