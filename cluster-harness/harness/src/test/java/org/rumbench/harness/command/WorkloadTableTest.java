@@ -29,7 +29,7 @@ import org.rumbench.study.Studies;
 /// The table of a stored suite in the terminal, in the report and in its exports.
 @Tag("deep")
 class WorkloadTableTest {
-  private static final String SUITE = "../../results/published/ycsb-suite/measured.zip";
+  private static final String SUITE = "src/test/resources/ycsb-suite-d7866f99.zip";
 
   @TempDir private Path directory;
 

@@ -53,7 +53,7 @@ class UnequalMethodsTest {
   @ParameterizedTest
   @ValueSource(strings = {
       "src/test/resources/ycsb-suite-73e1732e.zip",
-      "../../results/published/ycsb-suite/seed-7.zip"})
+      "src/test/resources/ycsb-suite-bc5c718e.zip"})
   void anotherPriorityLeavesOnlyTheOpenLoopUncompared(Path archive) throws IOException {
     RunRecord idle = RunStore.load(RunArchive.unpack(archive, directory)).record();
     RunRecord normal = RunJson.read(RunJson.write(idle).replaceAll(",\\s*\"idlePriorityThreads\" : \\d+", ""));
