@@ -127,10 +127,14 @@ public record PairedRatio(
     if (cells.isEmpty()) {
       return Optional.empty();
     }
-    boolean isUncountable = metric.pairedFigure().orElseThrow().statistic() == PairedStatistic.P999
-        && cells.stream().anyMatch(cell -> cell.eventSums() != null);
-    return tooFew(metric, summary)
-        .or(() -> Optional.of("had too many events to count its largest compactions").filter(_ -> isUncountable));
+    return tooFew(metric, summary).or(() -> Optional.of("kept no events from which to count its largest compactions")
+        .filter(_ -> lacksEvents(metric, summary)));
+  }
+
+  /// Whether the metric is a p99.9, and the design's record cannot tell how many compactions that rests on.
+  public static boolean lacksEvents(Metric metric, CellSummary summary) {
+    return inTurns(metric, summary).stream().anyMatch(cell -> cell.eventSums() != null)
+        && metric.pairedFigure().orElseThrow().statistic() == PairedStatistic.P999;
   }
 
   /// Whether a design's turns were too short for a verdict in a metric.
@@ -146,7 +150,7 @@ public record PairedRatio(
     if (metric.isLatency() && samples * (1 - statistic.fraction()) < MIN_SAMPLES_BEYOND) {
       return Optional.of(TOO_FEW + MIN_SAMPLES_BEYOND + " samples beyond the percentile");
     }
-    if (statistic == PairedStatistic.P999 && cells.stream().anyMatch(cell -> cell.eventSums() != null)) {
+    if (lacksEvents(metric, summary)) {
       return Optional.empty();
     }
     boolean lacksCycles = statistic == PairedStatistic.P999 && cells.stream().anyMatch(

@@ -36,6 +36,7 @@ public final class RunWarnings {
   /// These keep a value from being compared, so their warning already gives the reason.
   private static final Set<MarkKind> BARRING = Set.of(MarkKind.OVERLOADED, MarkKind.UNCOUNTED_WRITES,
       MarkKind.OVER_BUDGET, MarkKind.CACHED_READS, MarkKind.LOCKSTEP, MarkKind.MISSED_WRITES, MarkKind.COPIES_DIFFER);
+  private static final String RAREST_STALLS = "the rarest stalls";
 
   private final RunRecord run;
   private final List<CellSummary> summaries;
@@ -151,7 +152,7 @@ public final class RunWarnings {
         + CompactionCycles.ENOUGH + " of the largest compactions of "
         + list(doubtful.stream().map(CellSummary::design).distinct().toList())
         + ", so a longer phase may show another tail.";
-    String topic = isUncertain ? "the rarest stalls" : Warning.LATENCY;
+    String topic = isUncertain ? RAREST_STALLS : Warning.LATENCY;
     boolean hasTail =
         metrics.stream().anyMatch(metric -> metric.isLatency() && metric.family() != MetricFamily.MEDIAN_LATENCY);
     return doubtful.stream().filter(_ -> hasTail)
@@ -184,6 +185,9 @@ public final class RunWarnings {
     String phase = OfferedRate.phaseOf(pair.metric());
     if (Stream.of(pair.subject(), pair.reference()).anyMatch(each -> PairedRatio.hasTooFew(pair.metric(), each))) {
       return Optional.of(new Warning(Group.TOO_SHORT, noun, remedies.longer(pair.subject().shown(), phase), detail));
+    }
+    if (Stream.of(pair.subject(), pair.reference()).anyMatch(each -> PairedRatio.lacksEvents(pair.metric(), each))) {
+      return Optional.of(new Warning(Group.TOO_SHORT, RAREST_STALLS, Remedy.NONE, detail));
     }
     if (obstacle.equals(PairEvidence.DISTURBED) || pair.warnings().stream().anyMatch(BARRING::contains)
         || pair.lacksMetric() || obstacle.equals(ReplayedParts.UNEQUAL)) {
