@@ -18,6 +18,8 @@ final class PageClaims {
   static final String EXPORTED_TABLE = "(?s)\\|  \\|  \\| leveled.*?Rumbench\\srun\\sycsb-suite\\.";
 
   private static final Pattern SOURCE = Pattern.compile("\\{(.+?)}");
+  /// Its decimal point must not pass for the full stop of a quotation.
+  private static final String NUMBER = "(\\d(?:[\\d,.]*\\d)?)(?![,.]?\\d)";
   private static final Pattern DECIMAL = Pattern.compile("(?<![\\w.-])\\d+[.,]\\d+(?![.\\d]*\\.\\d)");
 
   private final List<String> faults = new ArrayList<>();
@@ -78,7 +80,7 @@ final class PageClaims {
       pattern.append(Stream.of(texts[i].split(" ", -1)).map(Pattern::quote).collect(Collectors.joining(space)));
       if (i < sources.size()) {
         // Cells end before the closing bar of their row.
-        pattern.append(QuotedNumbers.isOneNumber(sources.get(i)) ? "(\\d(?:[\\d,.]*\\d)?)" : "(.*[^|\\s])");
+        pattern.append(QuotedNumbers.isOneNumber(sources.get(i)) ? NUMBER : "(.*[^|\\s])");
       }
     }
     return Pattern.compile(pattern.toString());
