@@ -101,7 +101,7 @@ public final class RunWarnings {
       String summary = switch (group) {
         case TOO_SHORT -> topic(doubt.metric) + fewDesigns(doubt.metric, doubts);
         case NOISY_MACHINE -> "disturbed " + topic(doubt.metric);
-        case NOT_COMPARABLE, FAILED -> subject;
+        case NOT_COMPARABLE, FAILED, NO_EVENTS -> subject;
       };
       return new Warning(group, summary, remedies.of(doubt.mark, doubt.cell, doubt.metric), detail);
     });
@@ -142,21 +142,27 @@ public final class RunWarnings {
 
   /// For the designs whose latency phase was too short for the cycle of their largest compaction, or may have been.
   public Stream<Warning> ofShortPhases() {
-    List<CellSummary> doubtful = summaries.stream()
-        .filter(each -> each.shown().phase(Phase.RUN).filter(phase -> !phase.isClosedLoop()).isPresent())
-        .filter(each -> each.shown().eventSums() != null
-            || each.median(Metric.COMPACTION_CYCLES) < CompactionCycles.ENOUGH)
-        .toList();
-    boolean isUncertain = doubtful.stream().anyMatch(each -> each.shown().eventSums() != null);
-    String detail = "The latency phase " + (isUncertain ? "may have spanned" : "spanned") + " fewer than "
-        + CompactionCycles.ENOUGH + " of the largest compactions of "
-        + list(doubtful.stream().map(CellSummary::design).distinct().toList())
-        + ", so a longer phase may show another tail.";
-    String topic = isUncertain ? RAREST_STALLS : Warning.LATENCY;
     boolean hasTail =
         metrics.stream().anyMatch(metric -> metric.isLatency() && metric.family() != MetricFamily.MEDIAN_LATENCY);
-    return doubtful.stream().filter(_ -> hasTail)
-        .map(each -> new Warning(Group.TOO_SHORT, topic, remedies.longer(each.shown(), Phase.RUN), detail));
+    List<CellSummary> open = summaries.stream()
+        .filter(each -> hasTail && each.shown().phase(Phase.RUN).filter(phase -> !phase.isClosedLoop()).isPresent())
+        .toList();
+    List<CellSummary> uncounted = open.stream().filter(each -> each.shown().eventSums() != null).toList();
+    List<CellSummary> tooShort = open.stream()
+        .filter(each -> each.shown().eventSums() == null)
+        .filter(each -> each.median(Metric.COMPACTION_CYCLES) < CompactionCycles.ENOUGH)
+        .toList();
+    return Stream.concat(
+        tooShort.stream().map(each -> new Warning(Group.TOO_SHORT, Warning.LATENCY,
+            remedies.longer(each.shown(), Phase.RUN), fewCycles("spanned", tooShort))),
+        uncounted.stream().map(_ -> new Warning(
+            Group.NO_EVENTS, RAREST_STALLS, Remedy.NONE, fewCycles("may have spanned", uncounted))));
+  }
+
+  private static String fewCycles(String verb, List<CellSummary> doubtful) {
+    return "The latency phase " + verb + " fewer than " + CompactionCycles.ENOUGH + " of the largest compactions of "
+        + list(doubtful.stream().map(CellSummary::design).distinct().toList())
+        + ", so a longer phase may show another tail.";
   }
 
   /// Why these pairs must not be compared. A pair that more data may decide has no warning.
@@ -187,7 +193,7 @@ public final class RunWarnings {
       return Optional.of(new Warning(Group.TOO_SHORT, noun, remedies.longer(pair.subject().shown(), phase), detail));
     }
     if (Stream.of(pair.subject(), pair.reference()).anyMatch(each -> PairedRatio.lacksEvents(pair.metric(), each))) {
-      return Optional.of(new Warning(Group.TOO_SHORT, RAREST_STALLS, Remedy.NONE, detail));
+      return Optional.of(new Warning(Group.NO_EVENTS, RAREST_STALLS, Remedy.NONE, detail));
     }
     if (obstacle.equals(PairEvidence.DISTURBED) || pair.warnings().stream().anyMatch(BARRING::contains)
         || pair.lacksMetric() || obstacle.equals(ReplayedParts.UNEQUAL)) {

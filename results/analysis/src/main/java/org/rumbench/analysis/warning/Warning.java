@@ -28,7 +28,8 @@ public record Warning(Group group, String summary, Remedy remedy, String detail,
     FAILED("Failed: "),
     NOT_COMPARABLE("Not comparable: "),
     NOISY_MACHINE("Noisy machine: "),
-    TOO_SHORT("The run is too short to judge ");
+    TOO_SHORT("The run is too short to judge "),
+    NO_EVENTS("The run kept too few events to judge ");
 
     private final String title;
 
