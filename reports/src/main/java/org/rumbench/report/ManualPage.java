@@ -140,8 +140,9 @@ public final class ManualPage extends AbstractVisitor {
     unwrap(image);
   }
 
+  /// The path below `charts`, which has a folder if the run has a label.
   static String fileOf(Image image) {
-    return image.getDestination().replaceFirst(".*/", "");
+    return image.getDestination().replaceFirst("^(.*/)?charts/", "");
   }
 
   /// The paragraph before a chart's if it begins with a bold title; else the chart's own, which has the image's text.

@@ -59,6 +59,13 @@ final class ManualPageTest {
   }
 
   @Test
+  void theChartOfALabelledRunIsShown() {
+    var targets = new ManualPage.Targets("./", Map.of(), Map.of("tour/8kb.writes.svg", "<svg></svg>"), Set.of());
+
+    assertThat(ManualPage.render("![Writes](charts/tour/8kb.writes.svg)", targets)).contains("<svg></svg></figure>");
+  }
+
+  @Test
   void aParagraphWithABoldTitleIsTheCaptionOfTheNextChart() {
     assertThat(body("**Writes.** At 1 GB.\n\n![Bars](charts/tour.writes.svg)")).doesNotContain("Bars")
         .contains("<figure>\n<p><strong>Writes.</strong> At 1 GB.</p>\n<svg></svg></figure>");
