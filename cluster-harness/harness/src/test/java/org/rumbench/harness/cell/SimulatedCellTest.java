@@ -342,6 +342,8 @@ class SimulatedCellTest {
         "workload.ycsb.fieldlength", "800", "cluster.nodes", "1", "cluster.replicas", "1", "cluster.readQuorum", "1",
         "cluster.writeQuorum", "1"));
     largeScans.putAll(Map.of("max.inFlight", "256", "max.operations", "512", "run.rate", "10"));
+    // A simulated link is too fast to hold answers back, so the modelled CPU does it.
+    largeScans.putAll(Map.of("device", "nvme", "cpu.taskMicros", "200"));
 
     assertThat(failure(largeScans, Map.of())).isEmpty();
     assertThat(failure(largeScans, Map.of("max.inFlight", "512", "cluster.timeoutMillis", "100")))
