@@ -138,7 +138,7 @@ class PreparedAmplificationTest {
 
   private static Estimate shown(RunRecord run, String design, Metric metric) {
     AnswerTable table = RunAnswer.of(run, List.of()).table();
-    int column = table.columns().indexOf(AnswerTable.column(metric));
+    int column = table.columns().stream().map(AnswerTable.Column::metric).toList().indexOf(metric);
     return table.rows().stream().filter(row -> row.design().equals(design))
         .findFirst().orElseThrow().entries().get(column).estimate();
   }
