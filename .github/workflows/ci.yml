@@ -21,16 +21,6 @@ concurrency:
 
 jobs:
   test:
-    name: ${{ matrix.name }}
-    # Together the jobs run every test once.
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - {name: guards and quarter 0, arguments: -Drotation=0 -DlongTests=rotate}
-          - {name: quarter 1, arguments: --quarter 1}
-          - {name: quarter 2, arguments: --quarter 2}
-          - {name: quarter 3, arguments: --quarter 3}
     runs-on: ubuntu-latest
     timeout-minutes: ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && 300 || 90 }}
     # Debian 12 packages Chromium with its driver, and Java 17 for Cassandra.
@@ -55,28 +45,28 @@ jobs:
             ca-certificates openssl git procps maven openjdk-17-jdk-headless chromium chromium-driver \
             gcc libc6-dev make liblmdb-dev libleveldb-dev librocksdb-dev cargo shellcheck zsh openssh-server openssh-client iproute2 faketime redis-server
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
       - uses: ./.github/actions/maven
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
       - name: Test with seed offset ${{ env.OFFSET }}
-        run: .ci/run --strict ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && '--nightly' || '' }} ${{ matrix.arguments }} "-Dseeds.offset=$OFFSET"
+        run: .ci/run --strict ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && '--nightly' || '' }} "-Dseeds.offset=$OFFSET"
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-reports-${{ strategy.job-index }}
+          name: test-reports
           path: "**/target/surefire-reports"
 
-  # What a new user types, on the machines that the other jobs do not cover.
+  # What a new user types, on the machines that the other job does not cover.
   platform:
     name: ${{ matrix.name }}
     strategy:
@@ -88,10 +78,10 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"

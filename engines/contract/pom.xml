@@ -48,7 +48,6 @@
       <resource>
         <directory>../platform/target/test-classes</directory>
         <includes>
-          <include>org/rumbench/runtime/Rotation.class</include>
           <include>org/rumbench/runtime/Seeds*.class</include>
           <include>org/rumbench/runtime/sim/SliceBudgetContract*.class</include>
           <include>org/rumbench/storage/fault/HeldSyncs*.class</include>

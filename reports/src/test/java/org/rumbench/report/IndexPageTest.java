@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.compare.RunComparison;
@@ -19,6 +20,7 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
 /// The index over three runs: one, the same with slower designs, and one of another host.
+@Tag("deep")
 final class IndexPageTest {
   private static final String HOSTILE = "</script><img src=x onerror='a&b'>#\"";
   private static String index = "";

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.metric.CellSummary;
@@ -23,6 +24,7 @@ import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 
+@Tag("deep")
 class PaperFiguresTest {
   private static final String LATENCY = "percentiles-of-read-response-time-phase-run.svg";
 

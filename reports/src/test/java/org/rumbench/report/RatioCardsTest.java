@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.RunFixture;
@@ -14,6 +15,7 @@ import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 import org.rumbench.result.TurnFixture;
 
+@Tag("deep")
 final class RatioCardsTest {
   @Test
   void theSectionOfPairsShowsTheRatiosOfTurns(@TempDir Path root) throws IOException {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.rumbench.cluster.replica.LaneTask;
 import org.rumbench.cluster.replica.Lanes;
 
 /// Requests whose answers exceed what a node may hold.
+@Tag("deep")
 class BackpressureTest {
   private static final long SECOND = 1_000_000_000L;
   private static final String VALUE = "v".repeat(10_000);

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ import org.rumbench.cluster.version.Sibling;
 import org.rumbench.cluster.version.VersionMode;
 
 /// Clocks and siblings through live coordinators, in virtual time.
+@Tag("deep")
 class SiblingClusterTest extends SiblingFixture {
   /// ([s0,1],[s1,1]) precedes ([s0,1],[s1,2]), which replaces it. That one and ([s0,2],[s1,1]) conflict.
   @ParameterizedTest

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rumbench.cluster.client.ClientOperation;
@@ -25,6 +26,7 @@ import org.rumbench.storage.IoPurpose;
 
 /// Clients add to one set while links are cut, engines hang, clocks are wrong and one node keeps losing all its data:
 /// with siblings no acknowledged add is lost, and no value returns that an acknowledged write has replaced.
+@Tag("deep")
 class SiblingLossTest {
   private static final long SECOND = 1_000_000_000L;
   private static final int NODES = 3;

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.cluster.client.ClientOperation;
 import org.rumbench.cluster.message.Outcome;
@@ -15,6 +16,7 @@ import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.node.NodeMetrics;
 
 /// One replica of three does less than the clients ask for.
+@Tag("deep")
 class SlowReplicaTest {
   private static final long SECOND = 1_000_000_000L;
   private static final long MILLI = 1_000_000;

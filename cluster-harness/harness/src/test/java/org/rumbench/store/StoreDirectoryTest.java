@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.StorageException;
 
 /// A store that has lost data does not open, and one that never had any does.
+@Tag("deep")
 final class StoreDirectoryTest {
   @TempDir
   private Path directory;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import org.rumbench.engine.KeyPredicate;
 import org.rumbench.runtime.JobHandle;
 
 /// A bad block harms its own keys on its own node, until a repair refills them.
+@Tag("deep")
 final class CorruptionTest {
   private static ChangingCluster loaded(String design, int nodes) {
     ChangingCluster rig = new ChangingCluster(ChangingCluster.PLAIN, nodes, 1, Designs.named(design));

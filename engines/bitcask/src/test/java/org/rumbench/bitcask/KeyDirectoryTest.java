@@ -22,6 +22,7 @@ import org.rumbench.bitcask.directory.KeyLocation;
 import org.rumbench.runtime.Seeds;
 
 /// The key directory against a map of the library, and its memory.
+@Tag("deep")
 class KeyDirectoryTest {
   private final Object lock = new Object();
   private final KeyDirectory directory = new KeyDirectory(lock);
@@ -119,7 +120,6 @@ class KeyDirectoryTest {
   /// looked at all along.
   @ParameterizedTest
   @CsvSource({"16, 16", "4, 4", "24, 24", "90, 90", "4, 40", "10, 90", "200, 200", "100, 200"})
-  @Tag("deep")
   void takesFortyBytesAndTheKeyForEachKey(int shortest, int longest) {
     SplittableRandom random = new SplittableRandom(Seeds.one(shortest));
     List<UnsafeBuffer> keys = new ArrayList<>();

@@ -22,6 +22,7 @@ import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.storage.StorageFullException;
 
 /// The bound of the key directory's memory: whoever would pass it is refused before anything happened.
+@Tag("deep")
 class KeyMemoryLimitTest {
   private static final long BOUND = 512 << 10;
 
@@ -98,7 +99,6 @@ class KeyMemoryLimitTest {
   }
 
   @Test
-  @Tag("deep")
   void aStoreWhoseKeysNeedMoreIsNotOpenedAndStaysAsItIs() {
     Rig rig = new Rig(3, SimOptions.DEFAULT, bounded(0)).open();
     for (int i = 0; i < 12_000; i++) {

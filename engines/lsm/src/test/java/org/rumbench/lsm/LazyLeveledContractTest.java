@@ -2,11 +2,13 @@ package org.rumbench.lsm;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.testkit.PolicyContract;
 import org.rumbench.testkit.RangeDeleteContract;
 
 /// The design `lazy-leveled` under what a policy can spoil.
+@Tag("deep")
 final class LazyLeveledContractTest extends PolicyContract implements RangeDeleteContract {
   @Override
   public EngineFactory factory() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +37,7 @@ import org.rumbench.testkit.script.Edit;
 import org.rumbench.testkit.store.TestStore;
 
 /// What range deletes save, in file reads, bytes and flushes, and what they must leave alone.
+@Tag("deep")
 final class RangeDeleteTest {
   private static final int RECORDS = 2_000;
   private static final int VALUE_BYTES = 100;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineEvent;
@@ -29,6 +30,7 @@ import org.rumbench.testkit.script.Edit;
 import org.rumbench.testkit.store.TestStore;
 
 /// Flushes, stalls, states of components, group commit and batches beyond a memtable, in simulation.
+@Tag("deep")
 class WritePathTest {
   private static final long MILLISECOND = 1_000_000;
 

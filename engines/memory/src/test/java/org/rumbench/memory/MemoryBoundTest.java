@@ -19,6 +19,7 @@ import org.rumbench.testkit.script.Edit;
 import org.rumbench.testkit.store.TestStore;
 
 /// The bound of memory: kept at every moment, filled as far as it goes, and refused to keys that would pass it.
+@Tag("deep")
 class MemoryBoundTest {
   private static TestStore store(Map<String, String> options) {
     Design design =
@@ -39,7 +40,6 @@ class MemoryBoundTest {
 
   /// Data four times the memory, loaded, overwritten and read: the bound holds after every step, and memory is used.
   @Test
-  @Tag("deep")
   void theBoundHoldsWithFourTimesTheData() {
     for (Map<String, String> more : List.of(
         Map.<String, String>of(), Map.of("compression", "lz4"), Map.of("admission", "tinylfu"),

@@ -2,11 +2,13 @@ package org.rumbench.memory;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.testkit.EngineContract;
 
 /// The design `memory` under the whole testkit: so little memory that most values are cold, or all of it, compressed or
 /// not, by either admission.
+@Tag("deep")
 final class MemoryContractTest extends EngineContract {
   static final List<Map<String, String>> OPTION_SETS = List.of(
       Map.of(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,6 +18,7 @@ import org.rumbench.harness.plan.planner.PinnedPlans;
 
 @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 @ExtendWith(LargeMachine.class)
+@Tag("deep")
 class ExternalPlansTest {
   @Test
   void builtInExperiments() throws IOException {

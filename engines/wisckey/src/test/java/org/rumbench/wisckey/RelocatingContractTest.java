@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
@@ -13,6 +14,7 @@ import org.rumbench.engine.OptionSpec;
 
 /// The design `wisckey` with compactions that move values, eagerly, beside collections, under the whole testkit with a
 /// fifth of the seeds.
+@Tag("deep")
 final class RelocatingContractTest extends WisckeyContract {
   /// Options under which most values are moved once or more: half by compactions, half by collections.
   static final Map<String, String> EAGER = Map.of(

@@ -18,6 +18,7 @@ import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot;
 
 /// What writes cost with the shipped options, by the storage's own ledger.
+@Tag("deep")
 final class WisckeyCostTest {
   private static final int VALUE_BYTES = 1_000;
 
@@ -114,7 +115,6 @@ final class WisckeyCostTest {
   /// three times over, on a tree of two levels, with the shipped thresholds beside those that give relocation the
   /// same space; every byte moved is counted as collection, either way.
   @Test
-  @Tag("deep")
   void movingValuesInCompactionsWritesLessAtEqualSpace() {
     Cost together = overwritten(WisckeyVariants.RELOCATION);
     Cost alone = overwritten(Map.of());

@@ -31,6 +31,7 @@ import org.rumbench.runtime.Seeds;
 
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("deep")
 final class RunChecksTest {
   private static final Pattern NUMBER =
       Pattern.compile("(?<=[:\\[,]\\s{0,40})-?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?(?=\\s*[,}\\]])");
@@ -62,7 +63,6 @@ final class RunChecksTest {
   /// Goal: no stored number can change unnoticed. Method: alter numbers of a run, each by itself, through the checks; one
   /// copy of the run for each processor. Of a field that a run has often, an even share, and all with `-Dseeds=100`.
   @Test
-  @Tag("deep")
   void refusesNumbersOfEveryFieldAlteredByThemselves() {
     List<MatchResult> found = ofEveryField(NUMBER.matcher(json).results().toList());
     int copies = Math.min(8, Runtime.getRuntime().availableProcessors());

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Seeds;
 
+@Tag("deep")
 class DriverTest extends DriverFixture {
   @Test
   void loadsEveryRecordOnceAndKnowsTheLiveBytes() {

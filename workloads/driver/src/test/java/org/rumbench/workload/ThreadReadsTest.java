@@ -10,12 +10,14 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.Seeds;
 
 /// Clients that continue one driver, interleaved in virtual time by seeded delays.
+@Tag("deep")
 final class ThreadReadsTest extends DriverFixture {
   private static final int CLIENTS = 16;
   private static final int OPERATIONS = 8_000;

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: the stock client drives a cluster, and each run finds what the load has left.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("deep")
 class StockClientOnClusterTest {
   private static final int RECORDS = 300;
   private static final int OPERATIONS = 500;
@@ -41,7 +42,6 @@ class StockClientOnClusterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "b", "d", "e", "f"})
-  @Tag("deep")
   void returnsOkForEveryOperation(String workload) throws Exception {
     client("2").run(workload, RECORDS, OPERATIONS).assertAllOk(OPERATIONS);
   }

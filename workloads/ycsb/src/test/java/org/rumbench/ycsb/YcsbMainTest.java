@@ -35,6 +35,7 @@ import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.system.WorkloadFiles;
 import site.ycsb.workloads.CoreWorkload;
 
+@Tag("deep")
 class YcsbMainTest {
   private static final String BASIC = "site.ycsb.BasicDB";
 
@@ -66,7 +67,6 @@ class YcsbMainTest {
   }
 
   @Test
-  @Tag("deep")
   void largeRecordsLoadAndTheClusterSaysWhatTheyCost() throws Exception {
     String file = file("recordcount=200\nfieldcount=10\nfieldlength=2000\n"
         + "rumbench.engine=bitcask\nrumbench.cluster.timeoutMillis=60000");
@@ -82,7 +82,6 @@ class YcsbMainTest {
   }
 
   @Test
-  @Tag("deep")
   void missesFailTheRunAndNameTheLoad() throws Exception {
     String file = file("recordcount=1000\noperationcount=1000\nrequestdistribution=sequential\nrumbench.target=engine");
     ycsb(0, "-load", file, "-p", "recordcount=30");
@@ -93,7 +92,6 @@ class YcsbMainTest {
   }
 
   @Test
-  @Tag("deep")
   void missesAfterALoadWithATimeLimitNameTheRecordsThatItInserted() throws Exception {
     String file = file("recordcount=100000\noperationcount=200\nrumbench.target=engine");
     Matcher inserted = Pattern.compile("Return=OK, (\\d+)")
@@ -106,7 +104,6 @@ class YcsbMainTest {
   }
 
   @Test
-  @Tag("deep")
   void aLoadThatGivesUpBeforeItsTimeLimitHasFailed() throws Exception {
     String file = file("recordcount=100000\nmaxexecutiontime=300\nrumbench.target=engine\nrumbench.data.limitMiB=12\n"
         + "rumbench.engine=bitcask");
@@ -115,7 +112,6 @@ class YcsbMainTest {
   }
 
   @Test
-  @Tag("deep")
   void aTimeLimitAloneEndsAPacedRunWhoseOutputIsTheClients() throws Exception {
     Process process = new ProcessBuilder(command("-t", "e", "-db", BASIC, "-target", "200",
         "-p", "basicdb.verbose=false", "-p", "operationcount=0", "-p", "maxexecutiontime=1",
@@ -128,7 +124,6 @@ class YcsbMainTest {
   }
 
   @Test
-  @Tag("deep")
   void anErrorOfTheClientItselfIsAFailure() throws Exception {
     String file = file("workload=site.ycsb.workloads.TimeSeriesWorkload\nrecordcount=1\ntimestampunits=ages");
 
@@ -136,7 +131,6 @@ class YcsbMainTest {
   }
 
   @Test
-  @Tag("deep")
   void theClientGetsTheHistogramBesideTheFile() throws Exception {
     Files.writeString(directory.resolve("hist.txt"), "BlockSize\t5\n0\t0\n1\t1\n");
     String file = file("recordcount=20\nfieldcount=1\nfieldlengthdistribution=histogram");
@@ -147,7 +141,6 @@ class YcsbMainTest {
 
   /// Without a log, only closing the store keeps the writes.
   @Test
-  @Tag("deep")
   void aSignalLosesNoAcknowledgedWrite() throws Exception {
     String file = file("recordcount=10000000\nfieldcount=1\nrequestdistribution=sequential\nupdateproportion=0\n"
         + "rumbench.target=engine\nrumbench.durability=none");
@@ -198,7 +191,6 @@ class YcsbMainTest {
   }
 
   @Test
-  @Tag("deep")
   void loadsTheDesignOfAPlugin() throws Exception {
     Path jar = directory.resolve("plugged.jar");
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ import org.rumbench.runtime.Seeds;
 
 /// Clocks against a model that keeps whole sets of writes: replicas write, merge and are read in orders drawn by seed.
 /// Some writes are sent again to other replicas, which make events of them too.
+@Tag("deep")
 class CausalHistoryTest {
   private static final int REPLICAS = 4;
   private static final int STEPS = 60;

@@ -34,6 +34,7 @@ import org.rumbench.result.Phase;
 import org.rumbench.result.RollUp;
 
 /// The overwrites that end the load, on one simulated node with small files.
+@Tag("deep")
 class AgeingTest {
   private static final String EXPERIMENT = """
       settings:
@@ -143,7 +144,6 @@ class AgeingTest {
   }
 
   /// Goal: the reads of a scan do not depend on where in its compaction cycle the ageing left a tree.
-  @Tag("deep")
   @ParameterizedTest
   @ValueSource(strings = {"leveled", "size-tiered"})
   void scansReadAlikeAfterAnyAgeing(String design) throws IOException {

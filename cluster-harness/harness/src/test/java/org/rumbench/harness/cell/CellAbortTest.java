@@ -35,6 +35,7 @@ import org.rumbench.result.RunStore;
 
 /// No thread of a cell or node dies in silence, and no cell hangs. The phase is far longer than a test's timeout.
 @Timeout(240)
+@Tag("deep")
 class CellAbortTest {
   private static final int HANG_SECONDS = 6;
   private static final String EXPERIMENT = """
@@ -68,7 +69,6 @@ class CellAbortTest {
   }
 
   @Test
-  @Tag("deep")
   @Tag(JvmGuard.FORKS)
   void anErrorOnAReaderThreadFailsACellProcess() throws Exception {
     assertThat(failure(Fault.GET_THROWS, "readThreads=2"))
@@ -86,7 +86,6 @@ class CellAbortTest {
   }
 
   @Test
-  @Tag("deep")
   void anExceptionInANodeProcessFailsTheCell() throws Exception {
     assertThat(failure(Fault.OWN_THREAD_THROWS, "target=processes"))
         .contains("node-", "uncaught exception in thread compactor: java.lang.ArithmeticException: planted");
@@ -94,7 +93,6 @@ class CellAbortTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"readThreads=0", "target=simulated"})
-  @Tag("deep")
   @Tag(JvmGuard.FORKS)
   void aCellThatHangsFails(String setting) throws Exception {
     assertThat(failure(Fault.GET_HANGS, "run.hangSeconds=" + HANG_SECONDS, setting))
@@ -103,7 +101,6 @@ class CellAbortTest {
   }
 
   @Test
-  @Tag("deep")
   void neitherSlowBackgroundWorkNorAnIdleDriverIsAHang() throws Exception {
     int status = run(Fault.SETTLES_SLOWLY, "run.hangSeconds=3", "run.arrival=uniform", "run.rate=0.1",
         "run.seconds=" + FaultyFactory.SLOW_SECONDS);
@@ -115,14 +112,12 @@ class CellAbortTest {
   @ParameterizedTest
   @CsvSource({
       "engine, 220", "embedded, 199", "embedded, 220", "simulated, 199", "simulated, 220", "processes, 199"})
-  @Tag("deep")
   void aStoppedEngineFailsTheCellWithItsFirstException(String target, int write) throws Exception {
     assertThat(failure(Fault.STOPS, "target=" + target, "engine.faulty.faultyWrite=" + write))
         .matches("(engine|node-\\d): first failure");
   }
 
   @Test
-  @Tag("deep")
   @Tag(JvmGuard.FORKS)
   void aStoppedEngineThatBlocksIsNotWaitedFor() throws Exception {
     assertThat(failure(Fault.STOPS_AND_HANGS, "run.hangSeconds=0")).isEqualTo("engine: first failure");
@@ -130,7 +125,6 @@ class CellAbortTest {
 
   @ParameterizedTest
   @CsvSource({"embedded, run.hangSeconds", "simulated, first failure"})
-  @Tag("deep")
   @Tag(JvmGuard.FORKS)
   void hintsThatNoEngineTakesAreNoProgress(String target, String reason) throws Exception {
     assertThat(failure(Fault.STOPS_SILENTLY, "target=" + target, "engine.faulty.faultyWrite=199",
@@ -138,7 +132,6 @@ class CellAbortTest {
   }
 
   @Test
-  @Tag("deep")
   void aPhaseGoesOnUnderADiskQuota() throws Exception {
     assertThat(failure(Fault.STOPS, "target=embedded", "data.limitMiB=500", "run.seconds=2")).endsWith("first failure");
 
@@ -147,7 +140,6 @@ class CellAbortTest {
   }
 
   @Test
-  @Tag("deep")
   void aCopyOfAPreparedStoreHasItsEmptyDirectories() throws Exception {
     int status = run(Fault.NEEDS_EMPTY_DIRECTORY, "target=embedded", "workload.prepared=on", "workload.overwrites=3",
         "run.seconds=1");
@@ -190,7 +182,6 @@ class CellAbortTest {
   /// The hang ends the shared JVM, with the cells that run in it or wait for it.
   @ParameterizedTest
   @EnumSource(names = {"GET_THROWS", "GET_HANGS"})
-  @Tag("deep")
   @Tag(JvmGuard.FORKS)
   void aSimulatedCellThatFailsInTheSharedJvmFailsAlone(Fault fault) throws Exception {
     int status = run(fault, "target=simulated", "engines=leveled,faulty,bitcask", "run.seconds=2",

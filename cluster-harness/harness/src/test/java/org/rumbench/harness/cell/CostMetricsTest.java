@@ -31,6 +31,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 
 /// Space, backlog and background metrics of one simulated node: the quickstart's data and sizes, scaled by 1/32.
+@Tag("deep")
 class CostMetricsTest {
   private static final String EXPERIMENT = """
       settings:
@@ -54,7 +55,6 @@ class CostMetricsTest {
   /// Method: four ends, a quarter of a cycle apart, give two pairs that are half a cycle apart.
   @ParameterizedTest
   @CsvSource({"leveled, 4000", "size-tiered, 16000", "bitcask, 8000", "wisckey, 8000"})
-  @Tag("deep")
   void meanSpaceHardlyDependsOnWhereInACycleTheRunEnds(String design, int writes) throws IOException {
     CellResult first = run(design, "write.operations=" + writes);
     int cycles = cycles(first);

@@ -14,7 +14,7 @@ public final class JvmGuard implements BeforeAllCallback, BeforeEachCallback {
   public static final String FORKS = "forks";
 
   /// Their tests are not in the default tier.
-  private static final Set<String> SLOW_TAGS = Set.of("deep", "server");
+  private static final Set<String> SLOW_TAGS = Set.of("deep", "nightly", "server");
 
   @Override
   public void beforeAll(ExtensionContext context) {

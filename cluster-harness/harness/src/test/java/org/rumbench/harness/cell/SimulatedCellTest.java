@@ -47,6 +47,7 @@ import org.rumbench.result.Steadiness;
 import org.rumbench.result.SteadyRate;
 
 /// Cells in virtual time: a light load, so that a virtual second is short.
+@Tag("deep")
 class SimulatedCellTest {
   private static final String EXPERIMENT = """
       name: virtual
@@ -67,7 +68,6 @@ class SimulatedCellTest {
   private Path directory;
 
   @Test
-  @Tag("deep")
   void theSameSeedGivesTheSameFigures() throws IOException {
     CellResult first = cell(Map.of("workload.seed", "7"));
     assertThat(cell(Map.of("workload.seed", "7"))).isEqualTo(first);
@@ -138,7 +138,6 @@ class SimulatedCellTest {
 
   /// The workload overwrites, so its keys keep one value each.
   @Test
-  @Tag("deep")
   void keysWithSiblingsTakeTheSameLoad() throws IOException {
     for (String mode : List.of("vector-clocks", "dotted-version-vectors")) {
       Cell cell = cell(Map.of("version.mode", mode)).cell();
@@ -150,7 +149,6 @@ class SimulatedCellTest {
 
   /// Nobody reads here but the replicas, and only those of keys with siblings.
   @Test
-  @Tag("deep")
   void whatReplicasReadBeforeTheyWriteIsNoReadOfUsers() throws IOException {
     for (String mode : List.of("last-write-wins", "dotted-version-vectors")) {
       Cell cell = cell(Map.of("version.mode", mode, "workload.update", "whole-record",
@@ -323,7 +321,6 @@ class SimulatedCellTest {
 
   /// A phase whose operations fail names the setting that mends it.
   @Test
-  @Tag("deep")
   void aPhaseThatFailsSaysWhy() throws IOException {
     Map<String, String> small = Map.of("target", "engine", "floor", "false", "workload.records", "9000");
     assertThat(failure(small, Map.of("engines", "memory", "engine.memory.memoryBytes", "400k", "workload.records", "20000",
@@ -336,7 +333,6 @@ class SimulatedCellTest {
   }
 
   @Test
-  @Tag("deep")
   void largeScansWaitAndARefusalNamesItsReason() throws IOException {
     Map<String, String> largeScans = new TreeMap<>(Map.of("engines", "leveled", "workload.spec", "e", "floor", "false",
         "workload.ycsb.fieldlength", "800", "cluster.nodes", "1", "cluster.replicas", "1", "cluster.readQuorum", "1",

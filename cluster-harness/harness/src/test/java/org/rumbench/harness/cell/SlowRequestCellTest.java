@@ -38,6 +38,7 @@ import org.rumbench.study.TurnVerdict.Round;
 import org.rumbench.study.slow.SlowRequestStudy;
 
 /// Plants a cause in a simulated cell and expects the slow-request study to name it.
+@Tag("deep")
 class SlowRequestCellTest {
   private static final String EXPERIMENT = """
       name: planted
@@ -91,7 +92,6 @@ class SlowRequestCellTest {
   /// In the first case the slowest writes are parked themselves; in the second they are held for a stalled replica.
   @ParameterizedTest
   @ValueSource(strings = {"run.rate=4000,workload.ycsb.fieldlength=500", "run.rate=15000,workload.records=600"})
-  @Tag("deep")
   void namesAStallingEngineAndItsCompactions(String load) throws IOException {
     Cell cell = cell(STALLING, BLIND_WRITES, load, "run.operations=1200");
 
@@ -219,7 +219,6 @@ class SlowRequestCellTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 2})
-  @Tag("deep")
   void aStallAndAnFsyncShowAtTheReplica(int storageThreads) throws IOException {
     String load = BLIND_WRITES + ",run.rate=4000,workload.ycsb.fieldlength=500,run.operations=1200,cluster.storageThreads="
         + storageThreads;
@@ -253,7 +252,6 @@ class SlowRequestCellTest {
   /// Two replicas answer each write before it ends. The third may answer after the phase, and a client may resend.
   @ParameterizedTest
   @ValueSource(strings = {"simulated", "embedded", "processes"})
-  @Tag("deep")
   void everyTargetWithOurNodesCountsEachReplicaWriteOfThePhaseOnce(String target) throws IOException {
     Phase phase = cell("target=" + target, BLIND_WRITES, "slowRequests=off,jvm.heapMiB=256,run.seconds=60",
         "run.operations=500,run.rate=500").phases().getLast();

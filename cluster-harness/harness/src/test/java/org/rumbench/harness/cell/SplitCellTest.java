@@ -35,6 +35,7 @@ import org.rumbench.result.SplitSide;
 
 /// Goal: a split network does to each point of the experiment `cap-partition` what the point promises. Method: the
 /// experiment's own file, with fewer records and a shorter split.
+@Tag("deep")
 class SplitCellTest {
   private static final Path EXPERIMENT = Path.of("../../workloads/experiments/cap-partition.yaml");
   private static final Map<String, String> SHORT = Map.of(
@@ -145,7 +146,6 @@ class SplitCellTest {
   /// Over sockets, files and threads a busy machine may let any operation time out. What must not happen does not.
   @ParameterizedTest
   @ValueSource(strings = {"write-all", "majority", "newest-wins", "siblings"})
-  @Tag("deep")
   void noPromiseIsBrokenOverSockets(String point) throws IOException {
     // Like the experiment's, this partition outlasts the connections, so no delayed blind put crosses it afterwards.
     Cell cell = cell(point, "bitcask", point.equals("siblings")
@@ -168,7 +168,6 @@ class SplitCellTest {
 
   /// A run that is stored is also verified and reported.
   @Test
-  @Tag("deep")
   void theAnswerIsTold() throws IOException, InterruptedException {
     Path run = directory.resolve("run");
     ByteArrayOutputStream printed = new ByteArrayOutputStream();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `advise` through the command line: its answers, its refusals, and a real scale model with its check.
+@Tag("deep")
 class AdviseCommandTest {
   private static final String QUESTION = "advise --plan --value-bytes 200 --reads 80% --data 500GB --memory ";
   private static final String SMALL_VALUES = "advise --plan --value-bytes 300 --reads 70% ";
@@ -182,7 +183,6 @@ class AdviseCommandTest {
   }
 
   @Test
-  @Tag("deep")
   void sizesAClusterAndPrintsACheckThatPlans() {
     String text = output(0, SMALL_VALUES + "--total-data 200GB --total-rate 20000 --memory 16GiB --disk 500GB "
         + "--device gp3 --set ladder.target=10ms");
@@ -197,7 +197,6 @@ class AdviseCommandTest {
   }
 
   @Test
-  @Tag("deep")
   void aNodeWithLittleMemoryFitsInBothAnswersAndHasASmallCheck() {
     String node = SMALL_VALUES + "--memory 8GiB --disk 4TB --device gp3 --set engines=leveled ";
 
@@ -270,7 +269,6 @@ class AdviseCommandTest {
   }
 
   @Test
-  @Tag("deep")
   void aScaleModelOfAFewRecordsCorrectsNothing(@TempDir Path directory) {
     String text = output(0, "advise --data 2TB --memory 32GiB --value-bytes 1000000 --reads 90% --set engines=wisckey "
         + "--set max.seconds=1 --set run.seconds=1 --set run.rate=10 --out " + directory.resolve("advice"));
@@ -295,7 +293,6 @@ class AdviseCommandTest {
   }
 
   @Test
-  @Tag("deep")
   void forecastsAnySizeAndWorkload() {
     for (String size : List.of("1MB --memory 1TiB", "1000000TB --memory 1MiB")) {
       for (String workload : List.of("a --value-bytes 1", "c", "d", "delete",
@@ -322,7 +319,6 @@ class AdviseCommandTest {
   }
 
   @Test
-  @Tag("deep")
   void measuresAScaleModelAndComparesItsCheck(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("advice");
     String ask = "advise --data 20MB --memory 8MiB --model-data 5MB --set engines=wisckey --set max.seconds=1 "

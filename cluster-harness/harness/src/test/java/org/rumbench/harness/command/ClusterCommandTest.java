@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.rumbench.harness.UserException;
 
 /// Goal: the prompt tells what the nodes really do, through the command line, and what it does not understand in one
 /// line.
+@Tag("deep")
 class ClusterCommandTest {
   private static final Pattern OWNERS = Pattern.compile("a belongs to nodes (\\d), (\\d) and (\\d)");
 

@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.plan.PhasePlan;
@@ -16,6 +17,7 @@ import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.harness.plan.engines.Engines;
 
 /// The output of `settings` and `experiments`.
+@Tag("deep")
 class ListingsTest {
   @TempDir
   private Path home;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.harness.plan.PlanExtension;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `docs/reference.md` is generated from the code; `-Drewrite` regenerates it.
+@Tag("deep")
 class ReferenceTest extends ReferenceSections {
   private static final String HEAD = """
       # Reference

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.text.Units;
@@ -41,6 +42,7 @@ import org.rumbench.study.example.CopiesStudy;
 import org.rumbench.study.example.RestartStudy;
 
 /// A study's metrics reach every output. The example study is installed by a jar that holds only its service line.
+@Tag("deep")
 class StudyOutputsTest {
   private static final String EXPERIMENT = """
       name: copies

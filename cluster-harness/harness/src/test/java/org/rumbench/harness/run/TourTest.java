@@ -8,10 +8,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.machine.Home;
 
+@Tag("deep")
 class TourTest {
   @Test
   void theTourEndsWithThreeAmplificationsAndWhatToRunNextOnOneScreen(@TempDir Path directory)

@@ -10,7 +10,6 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.history.Violation;
-import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.mutant.PatchedSources;
 
 /// The checks find every bug planted into the quorum store, and nothing in the store without it.
@@ -30,15 +29,15 @@ class ClusterMutantsTest {
     }
   }
 
+  /// Nightly, because it compiles each mutant, and tests the checkers instead of the product.
   @Test
-  @Tag("deep")
-  @Tag(Rotation.TAG)
+  @Tag("nightly")
   void everyPlantedBugIsFoundByTheRunOfASeed() {
     long searched = Long.getLong("mutants.search", 30);
     String only = System.getProperty("mutants.only", ".*");
     List<String> survivors = new ArrayList<>();
     try (PatchedSources sources = new PatchedSources(SOURCES, PACKAGES)) {
-      Rotation.of(ClusterMutants.all()).parallelStream().filter(each -> each.mutant().name().matches(only)).forEach(planted -> {
+      ClusterMutants.all().parallelStream().filter(each -> each.mutant().name().matches(only)).forEach(planted -> {
         LongFunction<List<Violation>> judge = judge(planted, sources.loader(planted.mutant()));
         LongFunction<List<Violation>> real = judge(planted, getClass().getClassLoader());
         long seed = planted.seed() - 1;

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.mutant.PatchedSources;
 import org.rumbench.testkit.mutant.SourceMutant;
 
@@ -92,15 +91,11 @@ class RegressionScheduleTest {
     assertThat(new FileJudge().apply(stored(bug.name()))).isEmpty();
   }
 
-  static List<SourceMutant> bugsOfThisRun() {
-    return Rotation.of(bugs());
-  }
-
+  /// Nightly, because it compiles each mutant, and tests the scenarios instead of the product.
   @ParameterizedTest
-  @MethodSource("bugsOfThisRun")
-  @Tag("deep")
-  @Tag(Rotation.TAG)
+  @MethodSource("bugs")
   @SuppressWarnings("unchecked")
+  @Tag("nightly")
   void aStoredScenarioFailsWithItsBug(SourceMutant bug) throws IOException, ReflectiveOperationException {
     try (PatchedSources sources = new PatchedSources(SOURCES, List.of("org.rumbench"))) {
       Object judge = sources.loader(bug).loadClass(FileJudge.class.getName()).getDeclaredConstructor().newInstance();

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.OptionCheck;
 import org.rumbench.lsm.compaction.CompactionDecision.Kind;
@@ -28,6 +29,7 @@ import org.rumbench.runtime.Seeds;
 
 
 /// What the policies decide, and that they are pure.
+@Tag("deep")
 class PolicyTest {
   private static final SizeBuckets BUCKETS = new SizeBuckets(4, 32, 0.5, 1.5, 50);
   private static final SizeTieredPolicy CASSANDRA = new SizeTieredPolicy(BUCKETS, 0.2, false, 1);

@@ -2,10 +2,12 @@ package org.rumbench.lsm.twocomponent;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.testkit.EngineContract;
 
 /// The design `two-component` under the whole testkit.
+@Tag("deep")
 public final class TwoComponentContractTest extends EngineContract {
   @Override
   public EngineFactory factory() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.IoPurpose;
 
 /// The device against queueing theory. Waits are in units of the service time S of one page.
+@Tag("deep")
 class DeviceTest {
   private static final long SERVICE_NANOS = 100_000;
   private static final DeviceModel MODEL =

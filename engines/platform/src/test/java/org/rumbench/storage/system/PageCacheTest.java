@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.rumbench.storage.StorageFile;
 
 /// Cold means cold. The directory lies under `target`, since a temporary one may lie in memory, where everything is cached.
 @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+@Tag("deep")
 class PageCacheTest {
   private static final int LENGTH = 4 * 1024 * 1024;
 

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,6 +25,7 @@ import org.rumbench.harness.run.PlanText;
 /// The terms on which RocksDB joins `ycsb-suite`.
 @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 @ExtendWith(LargeMachine.class)
+@Tag("deep")
 class RocksdbColumnTest {
   private static final String DESIGN = "rocksdb-leveled";
 

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.VariantCells;
 
 /// The plans of the RocksDB recipe, for files as programs write them.
+@Tag("deep")
 class YourRocksdbTest {
   private static final Path INPUTS = Path.of("src/test/resources/options/recipe");
   private static final Path EXPERIMENTS = Path.of("../../workloads/experiments");

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.rumbench.testkit.kill.system.RealStore;
 import org.rumbench.testkit.store.system.Backend;
 
 /// A user's option applies as written, is skipped with a notice, or is refused with its place.
+@Tag("deep")
 class UserOptionsTest {
   private static final Path DB_BENCH = Path.of("src/test/resources/options/db_bench-7.8.3");
   private static final String FAMILY = "[CFOptions \"default\"]\n";

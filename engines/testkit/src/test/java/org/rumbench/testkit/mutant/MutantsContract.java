@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.TestedDesign;
 
 /// The general tests find every bug planted into a design, and nothing in the design without it.
@@ -60,16 +59,17 @@ public interface MutantsContract {
   }
 
   /// Fails for a change that removes a check, a sync or a comparison.
+  ///
+  /// Nightly, because it compiles each mutant, and tests the contract instead of the product.
   @Test
-  @Tag("deep")
-  @Tag(Rotation.TAG)
+  @Tag("nightly")
   default void everyPlantedBugIsFoundByAGeneralTest() throws IOException {
     long searched = Long.getLong("mutants.search", 0);
     List<MutantHunt.Outcome> outcomes;
     List<String> controls;
     try (PatchedSources sources = new PatchedSources(sourceRoots(), packages())) {
       MutantHunt hunt = new MutantHunt(sources, Finders.of(design -> contractOf(design.name())));
-      outcomes = Rotation.of(planted()).parallelStream()
+      outcomes = planted().parallelStream()
           .map(planted -> searched > 0 ? hunt.search(planted, searched) : hunt.hunt(planted, SEARCHED_SEEDS))
           .toList();
       controls = hunt.controls(outcomes);

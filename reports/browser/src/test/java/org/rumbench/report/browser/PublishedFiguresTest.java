@@ -21,13 +21,11 @@ import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
-import org.rumbench.runtime.Rotation;
 import org.rumbench.study.Studies;
 
 /// Goal: an exported figure stands alone. Method: those of the published runs, for a page and for a column, are
 /// measured in a browser, and their captions are read.
 @Tag("deep")
-@Tag(Rotation.TAG)
 class PublishedFiguresTest {
   private static final Path PUBLISHED = Path.of("../../results/published");
   /// Workload, data, memory and nodes, in this order.
@@ -53,7 +51,7 @@ class PublishedFiguresTest {
 
   static List<Path> archives() throws IOException {
     try (Stream<Path> files = Files.list(PUBLISHED)) {
-      return Rotation.of(files.filter(file -> file.toString().endsWith(".zip")).sorted().toList());
+      return files.filter(file -> file.toString().endsWith(".zip")).sorted().toList();
     }
   }
 

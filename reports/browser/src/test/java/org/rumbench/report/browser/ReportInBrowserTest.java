@@ -32,7 +32,6 @@ import org.rumbench.result.GoldenRun;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
-import org.rumbench.runtime.Rotation;
 
 /// Goal: what a reader sees is right. Method: reports of a run made here, of one that the first version stored, of
 /// drawn ones, and those that `PublishedResultsTest` has drawn in this build, opened in a browser.
@@ -95,7 +94,6 @@ class ReportInBrowserTest {
 
   @Test
   @Tag("deep")
-  @Tag(Rotation.TAG)
   void soAreThoseOfThePublishedRuns() throws IOException {
     Path pages = Path.of("../../cluster-harness/harness/target/published-pages").toAbsolutePath().normalize();
     assertThat(pages).as("run PublishedResultsTest first").isDirectory();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.statistics.Estimate;
@@ -20,6 +21,7 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.Workload;
 
+@Tag("deep")
 final class CellSummaryTest {
   @Test
   void makesOneRowOfTheRepeatsOfEachPoint(@TempDir Path root) throws IOException {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.metric.Metric;
@@ -42,6 +43,7 @@ import org.rumbench.result.RunStore;
 import org.rumbench.result.WriteAmplification;
 
 /// Goal: a goal's row says what the stored cells say, repeat by repeat. Method: an invented run, figures taken by hand.
+@Tag("deep")
 final class GoalRowTest {
   @TempDir private Path root;
   /// Tests of a p99.9 raise it to get 10,000 samples.

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.ChangedRuns;
@@ -18,6 +19,7 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
 /// Goal: the page names a leader only where there is one. Method: invented runs.
+@Tag("deep")
 class LeadersTest {
   @TempDir
   private Path root;

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.rumbench.result.RunJson;
 import org.rumbench.result.RunRecord;
 
 /// Two names of one value are judged alike, in eight cells of a run of `read-cost`, with gets and scans.
+@Tag("deep")
 class MetricFamilyTest {
   private static RunRecord run;
 

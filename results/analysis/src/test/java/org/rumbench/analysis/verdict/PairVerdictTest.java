@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
 /// Goal: a verdict tells different, equal and too noisy apart. Method: invented cells with chosen values.
+@Tag("deep")
 class PairVerdictTest {
   private static RunRecord run;
 

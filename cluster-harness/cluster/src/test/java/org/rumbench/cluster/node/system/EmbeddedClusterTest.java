@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.SlowReplicas;
@@ -31,6 +32,7 @@ import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.sim.MemoryMedium;
 
 /// Real sockets, real threads.
+@Tag("deep")
 class EmbeddedClusterTest {
   private static final ClusterConfig.Limits LIMITS =
       new ClusterConfig.Limits(20_000, 1_000, 1_000, 100_000, SlowReplicas.WAIT);

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Every key that is set or varied takes effect, in the documented order of precedence, or the plan names it.
+@Tag("deep")
 class KeyEffectsTest {
   private final Plans plans;
 

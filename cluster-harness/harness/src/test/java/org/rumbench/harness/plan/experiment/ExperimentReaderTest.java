@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.rumbench.harness.plan.planner.Plans;
 import org.rumbench.runtime.Seeds;
 
 /// Aliases, units and values of the wrong shape in experiment files.
+@Tag("deep")
 class ExperimentReaderTest {
   /// Every field. Each `KEY: VALUE` has its own line.
   private static final String FULL = """

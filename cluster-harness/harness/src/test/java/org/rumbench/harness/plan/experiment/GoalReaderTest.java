@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.rumbench.runtime.Seeds;
 import org.rumbench.study.Studies;
 
 /// Goals accept every metric of the catalogue, with bounds in any unit of its dimension.
+@Tag("deep")
 class GoalReaderTest {
   @TempDir private Path directory;
 

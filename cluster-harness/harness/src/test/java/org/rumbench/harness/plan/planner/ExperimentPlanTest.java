@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.UserException;
@@ -27,6 +28,7 @@ import org.rumbench.result.GoalFigure;
 import org.rumbench.runtime.Seeds;
 
 /// Goal: an experiment becomes the cells it says, and bad input one line. Method: small files, the real engines.
+@Tag("deep")
 class ExperimentPlanTest {
   @TempDir private Path directory;
 

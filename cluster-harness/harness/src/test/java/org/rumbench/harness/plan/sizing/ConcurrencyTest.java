@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.rumbench.harness.run.PlanText;
 
 /// Every way to ask for concurrent requests, and what the plan says of it.
 @ExtendWith(LargeMachine.class)
+@Tag("deep")
 final class ConcurrencyTest {
   @TempDir private Path directory;
 

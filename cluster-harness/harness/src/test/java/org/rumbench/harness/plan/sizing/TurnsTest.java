@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,6 +20,7 @@ import org.rumbench.harness.run.PlanText;
 
 @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 @ExtendWith(LargeMachine.class)
+@Tag("deep")
 class TurnsTest {
   private static final String EXPERIMENT = """
       designs: [leveled, bitcask]

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
 /// What a driver issues is what was asked for, and what the plan says.
+@Tag("deep")
 class IssuedWorkloadTest {
   private static final String EXPERIMENT =
       Plans.leveled("settings: {target: engine, workload.update: whole-record}, phases: [max, run]");
