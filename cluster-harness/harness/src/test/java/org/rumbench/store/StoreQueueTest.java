@@ -70,8 +70,11 @@ final class StoreQueueTest {
   }
 
   /// The keys of the tombstones alone take 51 MB when the sampling starts.
+  ///
+  /// Nightly, because the default sizes need 400,000 jobs for each design. The test above uses small ones.
   @ParameterizedTest
   @ValueSource(strings = {"leveled", "size-tiered", "bitcask", "wisckey"})
+  @Tag("nightly")
   void withDefaultsTheSpaceIsFreedUnasked(String design) throws IOException {
     long leastBytes = Long.MAX_VALUE;
     try (Store store = Store.open(design, directory)) {

@@ -27,10 +27,19 @@ final class StoreThreadsTest {
   private static final int CONCURRENT_REQUESTS = 1_000;
 
   @ParameterizedTest
-  @CsvSource({"leveled, 1000000", "size-tiered, 1000000", "bitcask, 1000000", "wisckey, 1000000", "cluster, 10000"})
+  @CsvSource({"wisckey, 1000000", "cluster, 10000"})
   void endedThreadsKeepNoMemoryAndWaitingOnesNoBuffer(String design, String requests, @TempDir Path directory)
       throws IOException {
     assertThat(StoreFixture.run(getClass(), design, directory.toString(), requests)).isEmpty();
+  }
+
+  /// Nightly, because each design takes a million threads.
+  @ParameterizedTest
+  @CsvSource({"leveled, 1000000", "size-tiered, 1000000", "bitcask, 1000000"})
+  @Tag("nightly")
+  void norDoTheyWithTheOtherDesigns(String design, String requests, @TempDir Path directory)
+      throws IOException {
+    endedThreadsKeepNoMemoryAndWaitingOnesNoBuffer(design, requests, directory);
   }
 
   /// Takes a design, a directory and the number of short-lived virtual threads.

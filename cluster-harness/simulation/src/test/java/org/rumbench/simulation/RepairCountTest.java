@@ -28,11 +28,19 @@ final class RepairCountTest {
 
   @Tag("deep")
   @ParameterizedTest
-  @EnumSource(VersionMode.class)
+  @EnumSource(value = VersionMode.class, names = "LAST_WRITE_WINS")
   void amongAHundredThousandKeysTreesCostUnderFivePercentOfAListing(VersionMode mode) {
     List<Long> sentBytes = check(mode, 100_000, 0, 1, 100, 10_000);
     long listingBytes = 100_000L * RepairRig.key(0).length();
     assertThat(sentBytes.subList(0, 2)).allSatisfy(bytes -> assertThat(bytes).isBetween(1L, listingBytes / 20));
+  }
+
+  /// Nightly, because each mode writes a hundred thousand keys. The other tests here cover every mode with fewer.
+  @ParameterizedTest
+  @EnumSource(value = VersionMode.class, names = "LAST_WRITE_WINS", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("nightly")
+  void soTheyDoWithOtherVersions(VersionMode mode) {
+    amongAHundredThousandKeysTreesCostUnderFivePercentOfAListing(mode);
   }
 
   @ParameterizedTest

@@ -179,9 +179,8 @@ class CellAbortTest {
     assertThat(status).isZero();
   }
 
-  /// The hang ends the shared JVM, with the cells that run in it or wait for it.
   @ParameterizedTest
-  @EnumSource(names = {"GET_THROWS", "GET_HANGS"})
+  @EnumSource(names = "GET_THROWS")
   @Tag(JvmGuard.FORKS)
   void aSimulatedCellThatFailsInTheSharedJvmFailsAlone(Fault fault) throws Exception {
     int status = run(fault, "target=simulated", "engines=leveled,faulty,bitcask", "run.seconds=2",
@@ -192,6 +191,17 @@ class CellAbortTest {
     assertThat(RunChecks.verify(directory.resolve("run"))).isEmpty();
     assertThat(RunStore.load(directory.resolve("run")).record().cells()).map(Cell::isComplete)
         .containsExactly(true, false, true);
+  }
+
+  /// The hang ends the shared JVM, with the cells that run in it or wait for it.
+  ///
+  /// Nightly, because it waits out the hang twice. `aCellThatHangsFails` has a simulated cell that hangs.
+  @ParameterizedTest
+  @EnumSource(names = "GET_HANGS")
+  @Tag("nightly")
+  @Tag(JvmGuard.FORKS)
+  void soDoesOneThatHangs(Fault fault) throws Exception {
+    aSimulatedCellThatFailsInTheSharedJvmFailsAlone(fault);
   }
 
   /// The first warning of the cell, which must have failed.

@@ -1,6 +1,7 @@
 package org.rumbench.harness.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.rumbench.runtime.Texts.inOrder;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -181,9 +182,9 @@ class SplitCellTest {
     assertThat(report).contains("on both sides (newest-wins, siblings)", "on neither side (write-all)",
         "on the side of node-0 and node-1 alone (majority)", "acknowledged writes lost", "keys with siblings");
     assertThat(report).contains("All replicas converged.");
-    assertThat(report).containsSubsequence("id=\"answer\"",
+    assertThat(report).containsPattern(inOrder("id=\"answer\"",
         "from 0 (write-all and majority) to 100 % (newest-wins and siblings)",
-        "id=\"study-partition\"", "on both sides (newest-wins");
+        "id=\"study-partition\"", "on both sides (newest-wins"));
     assertThat(report)
         .containsPattern("lost writes from 0 \\(write-all, majority and siblings\\) to [1-9][0-9]* \\(newest-wins\\)");
     assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Main side: node-0 and node-1", "written on both");

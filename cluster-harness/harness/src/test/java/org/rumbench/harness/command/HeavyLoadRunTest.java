@@ -41,13 +41,21 @@ class HeavyLoadRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--device nvme --nodes 1", "--device sata"})
+  @ValueSource(strings = "--device nvme --nodes 1")
   void theLadderOfAFastDiskEndsAtAnOverloadedStep(String options) throws IOException {
     Cell cell = run(EXPERIMENTS + "tail-latency.yaml --workload b --data 5MB --engines bitcask " + options,
         "points=default", "workload.overwrites=0", "workload.preconditioning=0", "ladder.overwrites=0",
         "ladder.steps=common", "rate.base=70000", "run.seconds=1");
 
     assertThat(cell.phases()).anyMatch(Phase::isOverloaded);
+  }
+
+  /// Nightly, because it simulates three nodes at 70,000 operations a second.
+  @ParameterizedTest
+  @ValueSource(strings = "--device sata")
+  @Tag("nightly")
+  void soDoesThatOfACluster(String options) throws IOException {
+    theLadderOfAFastDiskEndsAtAnOverloadedStep(options);
   }
 
   /// The heap is too small for a scan's buffer of 8 KiB in each of the operations.

@@ -99,6 +99,14 @@ class NodeHostsTest {
         Stream.concat(Stream.of("nodes.launch=" + launch, "nodes.dir=" + files), Stream.of(settings)).toArray(String[]::new)));
   }
 
+  /// A run that ends before its first cell needs no process of its own.
+  private TestNodes.Started refusal(String launch, String... settings) {
+    Stream<String> given =
+        Stream.concat(Stream.of("nodes.launch=" + launch, "nodes.dir=" + files, HOSTS), Stream.of(settings));
+    return commands.thread(
+        Stream.concat(Stream.of("run", "~/small.yaml", "--out", "~/run"), given.map(each -> "--set=" + each)));
+  }
+
   private String local(String launcher) {
     return "env HOST={host} " + directory.resolve(launcher);
   }
@@ -151,9 +159,9 @@ class NodeHostsTest {
     launcher("newer", "", ":" + directory + "/'\"$HOST\"'");
     launcher("absent", onlyLast + "{ echo 'ssh: No route to host'; exit 255; }", "");
 
-    run(local("newer"), HOSTS).expectOneLine(2, "node-2 on 127.0.0.3 has another build");
-    run(local("absent"), HOSTS).expectOneLine(2, "node-2 on 127.0.0.3 ended with exit status 255: ssh: No route to host");
-    run(local("launcher"), HOSTS, "workload.records=1000000", "workload.ycsb.fieldcount=1",
+    refusal(local("newer")).expectOneLine(2, "node-2 on 127.0.0.3 has another build");
+    refusal(local("absent")).expectOneLine(2, "node-2 on 127.0.0.3 ended with exit status 255: ssh: No route to host");
+    refusal(local("launcher"), "workload.records=1000000", "workload.ycsb.fieldcount=1",
         "workload.ycsb.fieldlength=1000000", "cluster.maxRecordBytes=1048576", "memory.budgetMiB=0")
         .expectOneLine(2, "node-0 on 127.0.0.1 needs");
 
@@ -163,13 +171,15 @@ class NodeHostsTest {
         .filter(Files::exists).findFirst();
     Assumptions.assumeTrue(faketime.isPresent(), "libfaketime is not installed");
     launcher("early", onlyLast + "export LD_PRELOAD=" + faketime.get() + " FAKETIME=+90 FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0", "");
-    run(local("early"), HOSTS).expectOneLine(2, "the clock of node-2 on 127.0.0.3 is ");
+    refusal(local("early")).expectOneLine(2, "the clock of node-2 on 127.0.0.3 is ");
   }
 
   @Test
   @Tag("deep")
   void aSilentHostFailsItsCellAndTheRunResumes() throws IOException {
-    TestNodes.Started run = run(local("launcher"), HOSTS, "engines=leveled,bitcask", "workload.records=200", "run.seconds=20")
+    String host = "nodes.hosts=127.0.0.2";
+    TestNodes.Started run = run(local("launcher"), host, "engines=leveled,bitcask", "workload.records=200",
+            "run.seconds=6", "cluster.nodes=1", "cluster.replicas=1", "cluster.readQuorum=1", "cluster.writeQuorum=1")
         .awaitOutput("[1/").awaitOutput("  load ")
         .awaitOutput("  amplification ");
     ProcessHandle victim = liveNodes().toList().getLast();
@@ -178,8 +188,9 @@ class NodeHostsTest {
     assertThat(run.expect(1)).containsPattern("node-. on 127.0.0.. has not answered for 10 s");
 
     assertThat(record("run").cells()).filteredOn(Cell::isComplete).extracting(Cell::design).containsExactly("bitcask");
-    commands.process(command("--resume", "run")).expectOneLine(2, "never taken from a record");
-    commands.process(command("--resume", "run", "nodes.launch=" + local("launcher"), HOSTS, "nodes.dir=" + files)).expect(0);
+    commands.thread("run --resume ~/run").expectOneLine(2, "never taken from a record");
+    commands.process(command("--resume", "run", "nodes.launch=" + local("launcher"), host, "nodes.dir=" + files))
+        .expect(0);
     assertThat(record("run").cells()).hasSize(2).allMatch(Cell::isComplete);
   }
 
@@ -214,9 +225,8 @@ class NodeHostsTest {
     assertThat(files).isEmptyDirectory();
   }
 
-  @Test
-  @Tag("deep")
-  void theQuickstartAndNodeLossRunThroughSsh() throws IOException {
+  /// Runs a built-in experiment on nodes behind a server of the test's own, and checks that nothing leaks or is left.
+  private RunRecord runThroughSsh(String experiment, String... settings) throws IOException {
     Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/sbin/sshd")) && Files.isDirectory(Path.of("/run/sshd")), "sshd is not installed");
     String port = TestNodes.freePorts(1).getFirst();
     commands.process(List.of("sh", "-ec", "for key in host user; do ssh-keygen -q -t ed25519 -N '' -f $key; done")).expect(0);
@@ -227,23 +237,31 @@ class NodeHostsTest {
         "nodes.dir=" + files, "target=processes", "engines=leveled", "workload.records=1000", "jvm.heapMiB=128", "jvm.compiler=c1",
         "run.rate=100", "run.repeats=1", "jvm.jitWarmUpSeconds=0");
 
-    TestNodes.Started quickstart = commands.process(command(builtIn("quickstart"), "quickstart",
-        Stream.concat(remote.stream(), Stream.of("max.seconds=2", "run.seconds=2", "storage=channel")).toArray(String[]::new)));
-    assertThat(quickstart.exit().join()).as("%s", quickstart.output()).isIn(0, 3);
-    TestNodes.Started loss = commands.process(command(builtIn("node-loss"), "loss",
-        Stream.concat(remote.stream(), Stream.of("run.seconds=5", "faults=kill node=4 at=1 for=2"))
-            .toArray(String[]::new)));
-    assertThat(loss.exit().join()).as("%s", loss.output()).isIn(0, 3);
+    TestNodes.Started run = commands.process(command(builtIn(experiment), "run",
+        Stream.concat(remote.stream(), Stream.of(settings)).toArray(String[]::new)));
+    assertThat(run.exit().join()).as("%s", run.output()).isIn(0, 3);
+    commands.process(List.of("grep", "-rl", "hunter2", "run")).expect(1);
+    assertThat(files).isEmptyDirectory();
+    return record("run");
+  }
 
-    RunRecord record = record("quickstart");
+  @Test
+  @Tag("deep")
+  void theQuickstartRunsThroughSsh() throws IOException {
+    RunRecord record = runThroughSsh("quickstart", "max.seconds=2", "run.seconds=2", "storage=channel");
     assertThat(record.floor().noopOperationsPerSecond()).isPositive();
     assertThat(record.provenance().configuration().get(NodeHosts.MACHINES)).contains("node-2 on 127.0.0.3: ");
     assertThat(Objects.requireNonNull(record.cells().getFirst().phase("max").orElseThrow().process()).residentBytes())
         .as("four heaps, three of them behind sshd").isGreaterThan(512L << 20);
-    assertThat(record("loss").cells()).singleElement().satisfies(
+  }
+
+  /// Nightly, because it starts a dozen JVMs, and `ProcessTargetTest` also kills and restarts a node's process.
+  @Test
+  @Tag("nightly")
+  void nodeLossRunsThroughSsh() throws IOException {
+    RunRecord record = runThroughSsh("node-loss", "run.seconds=5", "faults=kill node=4 at=1 for=2");
+    assertThat(record.cells()).singleElement().satisfies(
         cell -> assertThat(Objects.requireNonNull(Objects.requireNonNull(cell.faults()).agreement()).differingKeys()).isZero());
-    commands.process(List.of("grep", "-rl", "hunter2", "quickstart", "loss")).expect(1);
-    assertThat(files).isEmptyDirectory();
   }
 
   /// Everything happens in a network namespace of the test's own, which has no way out.

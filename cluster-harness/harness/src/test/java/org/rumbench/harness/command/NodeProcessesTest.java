@@ -34,7 +34,7 @@ import org.rumbench.runtime.Seeds;
 /// Nodes as processes that get real signals.
 @Tag("deep")
 class NodeProcessesTest {
-  private static final int ROUNDS = 20;
+  private static final int ROUNDS = Seeds.scaled(20);
   private static final int CLIENTS = 4;
 
   final List<String> ports = TestNodes.freePorts(3);
@@ -62,7 +62,7 @@ class NodeProcessesTest {
   /// Hints and read repair are off and most keys are written once, so nothing mends what a recovery loses. The
   /// memtable is small, so that kills hit flushes and compactions.
   @Test
-  void twentyKillsUnderLoadLoseNoAcknowledgedWrite() throws IOException {
+  void killsUnderLoadLoseNoAcknowledgedWrite() throws IOException {
     long seed = Seeds.one(1);
     RandomStream random = new RandomStream(seed);
     List<TestNodes.Started> running = new ArrayList<>();

@@ -1,6 +1,7 @@
 package org.rumbench.harness.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.rumbench.runtime.Texts.inOrder;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,8 +36,9 @@ class ReproduceRunTest {
     return text.toString();
   }
 
+  /// Nightly, because it measures eight published points at their full size.
   @Test
-  @Tag("deep")
+  @Tag("nightly")
   void publishedResultsAreStillReproduced() throws IOException {
     Path run = directory.resolve("run");
     command(0, "run", SUITE, "--out", run.toString(),
@@ -95,9 +97,9 @@ class ReproduceRunTest {
         .containsPattern("less +bitcask .* <= 1.00 +skipped: mine is not installed").doesNotContain("stale\n", "Goals:");
     command(0, "verify", run.toString());
     assertThat(run.resolve("report.html")).content(StandardCharsets.UTF_8).doesNotContain("<b>log")
-        .containsSubsequence("id=\"answer\"", "Within tolerance: 1 of 2 formulas; 3 skipped or not measured.",
+        .containsPattern(inOrder("id=\"answer\"", "Within tolerance: 1 of 2 formulas; 3 skipped or not measured.",
             "<section id=\"checks\"", "&lt;b&gt;log (formula)", "It has no WAL.", "one append",
-            "Notice: mine is skipped");
+            "Notice: mine is skipped"));
   }
 
   @Test

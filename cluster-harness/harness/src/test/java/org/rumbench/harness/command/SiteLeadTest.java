@@ -3,6 +3,7 @@ package org.rumbench.harness.command;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.rumbench.harness.command.SiteLinks.matches;
+import static org.rumbench.runtime.Texts.inOrder;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,9 +58,9 @@ final class SiteLeadTest {
     List<String> values = table.values().map(ValueTable.Value::text).toList();
 
     assertThat(matches("href=\"./([^\"]+)/report.html", index)).containsExactly(SUITE, "skew");
-    assertThat(index).containsSubsequence(
-        "</h1>", "report.html", isSimulated ? "<b>Simulated" : "<b>Measured", "<table>", "The end.");
-    assertThat(index.substring(index.indexOf("<table>"))).containsSubsequence(values);
+    assertThat(index).containsPattern(inOrder(
+        "</h1>", "report.html", isSimulated ? "<b>Simulated" : "<b>Measured", "<table>", "The end."));
+    assertThat(index.substring(index.indexOf("<table>"))).containsPattern(inOrder(values));
   }
 
   @Test

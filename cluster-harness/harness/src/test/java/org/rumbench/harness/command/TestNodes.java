@@ -91,8 +91,13 @@ final class TestNodes implements AutoCloseable {
 
   /// Starts a command line on a thread. A leading `~` in a word is the test's directory.
   Started thread(String line) {
-    String[] words = Stream.of(line.split(" ", -1))
-        .map(word -> word.startsWith("~") ? directory + word.substring(1) : word).toArray(String[]::new);
+    return thread(Stream.of(line.split(" ", -1)));
+  }
+
+  /// The same for words that may contain spaces.
+  Started thread(Stream<String> line) {
+    String[] words =
+        line.map(word -> word.startsWith("~") ? directory + word.substring(1) : word).toArray(String[]::new);
     StringWriter output = new StringWriter();
     CompletableFuture<Integer> exit = new CompletableFuture<>();
     PrintWriter writer = new PrintWriter(output, true);

@@ -2,6 +2,7 @@ package org.rumbench.harness.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.rumbench.runtime.Texts.inOrder;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,7 +67,7 @@ class UnfinishedRunTest {
     Path page = directory.resolve("comparison.html");
     assertThat(output(0, "compare " + run() + " " + run() + " -o " + page))
         .startsWith("The base is unfinished: 4 of 6 cells finished.\nThe candidate is unfinished: 4 of 6");
-    assertThat(page).content(UTF_8).containsSubsequence("The base is unfinished: 4 of 6", "Verdict: ");
+    assertThat(page).content(UTF_8).containsPattern(inOrder("The base is unfinished: 4 of 6", "Verdict: "));
     Files.createFile(directory.resolve("pom.xml")); // Only a checkout unpacks archives below itself.
     Path archive = directory.resolve("run.zip");
     output(0, "results pack " + run() + " " + archive);

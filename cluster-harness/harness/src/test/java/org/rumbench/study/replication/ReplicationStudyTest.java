@@ -39,7 +39,9 @@ class ReplicationStudyTest {
         .containsExactly(0.0, 0.0, 1.0);
   }
 
+  /// Nightly, because it simulates the whole grid. The test above runs the same experiment with one design.
   @Test
+  @Tag("nightly")
   void severalDesignsGetAGridOfOverlapsAndGains() throws IOException, InterruptedException {
     BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "engines=leveled,bitcask",
         "memory.budgetMiB=1", "workload.overwrites=1", "run.seconds=6");

@@ -58,7 +58,9 @@ class RocksdbRecipeRunTest {
         .of(cell).orElseThrow();
   }
 
+  /// Nightly, because it fills two RocksDB trees.
   @Test
+  @Tag("nightly")
   void aLargerWriteBufferWritesLess() throws IOException {
     List<Cell> cells = run("run " + INPUTS + "buffer.yaml --value-bytes 400 --reads 0%", SMALL_CACHE);
 
@@ -66,7 +68,9 @@ class RocksdbRecipeRunTest {
     assertThat(ratio("engine-write", cells)).isBetween(0.65, 0.9);
   }
 
+  /// Nightly, because it fills two RocksDB trees, as the next test does without compression.
   @Test
+  @Tag("nightly")
   void compressedBlobsWriteLessInAboutTheSameSpace() throws IOException {
     List<Cell> cells = run("run ../../workloads/experiments/your-rocksdb.yaml --compression 2.5",
         "file=" + INPUTS + "OPTIONS-000007",
@@ -86,7 +90,9 @@ class RocksdbRecipeRunTest {
     assertThat(ratio("engine-write", cells)).isBetween(0.45, 0.8);
   }
 
+  /// Nightly, because it needs enough data for several merged buffers.
   @Test
+  @Tag("nightly")
   void mergedWriteBuffersGetEnoughDataToSettle() throws IOException {
     List<Cell> cells = run("run ../../workloads/experiments/your-rocksdb.yaml", "file=" + INPUTS + "merged-buffers.ini",
         "engines=rocksdb-leveled", "run.seconds=1", "run.rate=200", SMALL_CACHE);
@@ -108,7 +114,9 @@ class RocksdbRecipeRunTest {
     assertThat(GoalGate.failures(RunStore.load(out).record())).anyMatch(line -> line.startsWith(reason));
   }
 
+  /// Nightly, because it fills a RocksDB tree for each variant.
   @Test
+  @Tag("nightly")
   void eachVariantDoesWhatItsLabelSays() throws IOException {
     List<Cell> cells = run("run " + INPUTS + "level0.yaml --what-if", "workload.sharp=false");
     RunRecord run = RunStore.load(directory.resolve("run")).record();

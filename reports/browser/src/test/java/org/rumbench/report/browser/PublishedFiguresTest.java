@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.result.RunArchive;
@@ -49,15 +50,25 @@ class PublishedFiguresTest {
     }
   }
 
-  static List<Path> archives() throws IOException {
+  static List<String> archives() throws IOException {
     try (Stream<Path> files = Files.list(PUBLISHED)) {
-      return files.filter(file -> file.toString().endsWith(".zip")).sorted().toList();
+      return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".zip")).sorted().toList();
     }
   }
 
+  /// Nightly, because it draws every figure of every run twice.
   @ParameterizedTest
   @MethodSource("archives")
-  void everyFigureHasItsConditionsAndAllItsText(Path archive, @TempDir Path directory) throws IOException {
+  @Tag("nightly")
+  void soHaveThoseOfEveryRun(String archive, @TempDir Path directory) throws IOException {
+    everyFigureHasItsConditionsAndAllItsText(archive, directory);
+  }
+
+  /// These have the cards of designs, a table of workloads and a sweep.
+  @ParameterizedTest
+  @ValueSource(strings = {"quickstart.zip", "ycsb-suite.zip", "skew.zip"})
+  void everyFigureHasItsConditionsAndAllItsText(String file, @TempDir Path directory) throws IOException {
+    Path archive = PUBLISHED.resolve(file);
     StoredRun run = Studies.complete(RunStore.load(RunArchive.unpack(archive, directory)));
     SoftAssertions softly = new SoftAssertions();
     for (String width : List.of("160mm", "85mm")) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
@@ -94,11 +95,23 @@ class ReportInBrowserTest {
 
   @Test
   @Tag("deep")
-  void soAreThoseOfThePublishedRuns() throws IOException {
+  void soAreThoseOfTheQuickstartAndTheSuite() throws IOException {
+    checkPublished(name -> name.matches("site/(quickstart|ycsb-suite)"));
+  }
+
+  /// Nightly, because the browser needs several seconds for each page.
+  @Test
+  @Tag("nightly")
+  void soAreThoseOfEveryPublishedRun() throws IOException {
+    checkPublished(_ -> true);
+  }
+
+  private static void checkPublished(Predicate<String> isChosen) throws IOException {
     Path pages = Path.of("../../cluster-harness/harness/target/published-pages").toAbsolutePath().normalize();
     assertThat(pages).as("run PublishedResultsTest first").isDirectory();
     try (Stream<Path> files = Files.walk(pages)) {
-      List<Path> reports = files.filter(file -> file.endsWith(RunStore.REPORT_FILE)).sorted().toList();
+      List<Path> reports = files.filter(file -> file.endsWith(RunStore.REPORT_FILE))
+          .filter(page -> isChosen.test(pages.relativize(page.resolveSibling("")).toString())).sorted().toList();
       assertThat(reports).isNotEmpty();
       SoftAssertions.assertSoftly(softly -> {
         check(softly, "index", pages.resolve("index.html"));

@@ -93,8 +93,9 @@ final class ComparisonStatisticsTest {
         .isBetween(1L, TRIALS / 20L - 1);
   }
 
+  /// Nightly, because it repeats a thousand comparisons for each rate. The tests above bound the same errors.
   @Test
-  @Tag("deep")
+  @Tag("nightly")
   void reproducesTheErrorRatesInTheManual() throws IOException {
     StringBuilder alarms = new StringBuilder();
     StringBuilder power = new StringBuilder();

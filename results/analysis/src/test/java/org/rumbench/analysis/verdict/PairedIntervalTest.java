@@ -45,9 +45,11 @@ final class PairedIntervalTest {
   }
 
   /// Each repeat has two new processes. The blocks are calm, which is the worst case: they hide the processes' luck.
+  ///
+  /// Nightly, because it judges over 100,000 runs. The tests above bound the false verdicts of single repeats.
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.04, 0.07, 0.1})
-  @Tag("deep")
+  @Tag("nightly")
   void equalDesignsGetAtMostTwoVerdictsInAHundredWhateverTheirProcessesSpread(double spread) {
     List<PairedInterval.Repeat> pool = IntStream.range(0, 4 * TRIALS)
         .mapToObj(_ -> {
