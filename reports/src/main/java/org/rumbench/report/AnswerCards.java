@@ -98,7 +98,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         }
         for (CellSummary summary : designs) {
           bars.add(bar(isByPoint ? pointNames(view).get(point) : summary.design(), view.style(summary.design()),
-              Uncertainty.of(metric, summary), summary.doubts(metric), rivals.isBest(metric, summary)));
+              Uncertainty.of(metric, summary), summary.doubts(metric), rivals.placing(metric, summary).isLeading()));
           addMedian(table, summary.name(), metric, Uncertainty.of(metric, summary), summary.doubts(metric));
         }
         floor(view, designs, metric, table).ifPresent(bars::add);

@@ -12,7 +12,6 @@ import org.rumbench.analysis.answer.AnswerTable.Entry;
 import org.rumbench.analysis.answer.AnswerTable.Row;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Placing;
-import org.rumbench.analysis.verdict.Standing;
 import org.rumbench.report.draw.BarCard;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
@@ -139,7 +138,7 @@ record BarTable(View view, AnswerTable table) {
     if (Double.isNaN(entry.value())) {
       return "<td>–</td>";
     }
-    String number = entry.standing() == Standing.BEST ? "<b>" + entry.number() + "</b>" : entry.number();
+    String number = entry.placing().isLeading() ? "<b>" + entry.number() + "</b>" : entry.number();
     String whisker = whisker(entry).map(ends -> "<u style=\"left:%s%%;width:%s%%\"></u>".formatted(
         percent(ends.low(), column), percent(ends.high(), column) - percent(ends.low(), column))).orElse("");
     return "<td title=\"%s\">%s <span>%s</span><div><i class=\"%s\" style=\"width:%s%%\"></i>%s</div></td>".formatted(
@@ -223,7 +222,7 @@ record BarTable(View view, AnswerTable table) {
   /// With `isStacked` the ratio stands below the bar, and else beside the value.
   private void draw(Svg cell, Row row, int column, boolean isStacked) {
     Entry entry = row.entries().get(column);
-    cell.label(entry.standing() == Standing.BEST ? "value first" : "plainvalue", 0, 17, "start", entry.number());
+    cell.label(entry.placing().isLeading() ? "value first" : "plainvalue", 0, 17, "start", entry.number());
     if (Double.isNaN(entry.value())) {
       return;
     }

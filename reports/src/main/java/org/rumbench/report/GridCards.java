@@ -136,7 +136,7 @@ final class GridCards {
         .flatMap(each -> each.estimate(metric).stream()).mapToDouble(Estimate::median);
     String interval = Uncertainty.of(metric, own.get()).map(Uncertainty::text).orElse("");
     return new GridCard.Entry(style, value, text, BarTable.remark(placing, false),
-        BarTable.tip((text + " " + interval).strip(), placing), rivals.isBest(metric, own.get()),
+        BarTable.tip((text + " " + interval).strip(), placing), placing.isLeading(),
         isCompared(metric, own.get()) ? loss(metric, value, row) : Double.NaN);
   }
 

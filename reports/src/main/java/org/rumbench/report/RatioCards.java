@@ -65,7 +65,7 @@ final class RatioCards {
     String scope = shown.size() < pairs.size() ? shown.size() + " of " + pairs.size() + " pairs" : subtitle;
     boolean needsLabel = labelsBinding && shown.stream().anyMatch(PairVerdict::namesBinding);
     return new RatioCard(Headlines.title(metric) + ", ratio",
-        (needsLabel ? "RocksDB: Java binding · " : "") + scope + " · bold: significant",
+        (needsLabel ? "RocksDB: Java binding · " : "") + scope + " · solid: significant",
         ends.isEmpty() ? "" : "Whiskers are the " + ends + ".",
         shown.stream().map(RatioCards::row).toList());
   }

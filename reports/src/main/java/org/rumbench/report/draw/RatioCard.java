@@ -83,11 +83,10 @@ public record RatioCard(String title, String unit, String whiskers, List<Row> ro
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
       double y = (i + 1) * rowHeight() - LINE + 7;
-      String weight = row.isDecided ? " first" : "";
       String style = row.isDecided ? "ratio decided" : "ratio";
-      svg.label("name" + weight, 0, i * rowHeight() + 11, "start", row.name)
+      svg.label("name", 0, i * rowHeight() + 11, "start", row.name)
           .line("base", axis.x(1), y - LINE / 2, axis.x(1), y + LINE / 2)
-          .label(row.isDecided ? "entry first" : "axis", width, y + 4, "end", row.text);
+          .label(row.isDecided ? "entry" : "axis", width, y + 4, "end", row.text);
       if (!Double.isNaN(row.ratio)) {
         svg.line(style, axis.x(row.low), y, axis.x(row.high), y)
             .circle(style, axis.x(row.ratio), y, 3.5, title + "\n" + row.name + ": " + row.text);

@@ -13,7 +13,6 @@ import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.verdict.CurveTrend;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Placing;
-import org.rumbench.analysis.verdict.Standing;
 
 /// Holds the fields of an answer's findings against the entries of its table.
 final class FindingAssert {
@@ -57,9 +56,9 @@ final class FindingAssert {
       Placing.Kind kind = entry.placing().kind();
       assertThat(kind != Placing.Kind.NOT_COMPARED || lead.uncompared().contains(design)).as(design).isTrue();
       if (lead.designs().contains(design)) {
-        assertThat(entry.standing()).as(design).isNotEqualTo(Standing.BEATEN);
+        assertThat(entry.verdicts()).as(design).noneMatch(PairVerdict::isWorse);
       } else if (!lead.hasTie() && !lead.uncompared().contains(design)) {
-        assertThat(entry.standing()).as(design).isEqualTo(Standing.BEATEN);
+        assertThat(entry.verdicts()).as(design).anyMatch(PairVerdict::isWorse);
       }
     }
     assertThat(entries).isNotEmpty();

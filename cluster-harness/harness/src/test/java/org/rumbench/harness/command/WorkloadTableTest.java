@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.RunText;
@@ -65,11 +66,13 @@ class WorkloadTableTest {
   }
 
   @Test
-  void tailsOfGetsThatMeetFewCompactionsAreTies() throws IOException {
-    assertThat(RunText.firstScreen(AnsweredRun.of(load(SUITE))))
-        .containsPattern("  YCSB D at 12,753 op/s .* \\[3.24] / ")
+  void tailsOfGetsThatMeetFewCompactionsAreNotCompared() throws IOException {
+    String text = RunText.firstScreen(AnsweredRun.of(load(SUITE)));
+
+    assertThat(text).containsPattern("  YCSB D at 12,753 op/s .*  3.24\\? / ")
         .as("without writes, and for scans").containsPattern("  YCSB C at 6,375 op/s .*  1.65 / ")
         .containsPattern("  YCSB E \\(scans\\) at 798 op/s .*  45.2 / ");
+    assertThat(text.replace('\n', ' ')).containsOnlyOnce(Obstacle.FEW_COMPACTIONS.reason());
   }
 
   @Test

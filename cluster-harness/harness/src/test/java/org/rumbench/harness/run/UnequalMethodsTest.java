@@ -64,7 +64,7 @@ class UnequalMethodsTest {
     assertThat(comparison.changes()).filteredOn(change -> change.note().contains("methods differ"))
         .map(FigureChange::metric).contains(Metric.READ_P99).doesNotContain(Metric.ENGINE_WRITE, Metric.MAX_THROUGHPUT);
     assertThat(RunComparison.of(idle, normal, false, Set.of("requestsFirst")).isOfOneExperiment()).isTrue();
-    assertThat(PairVerdict.of(Metric.READ_P50, at(idle, "leveled"), at(normal, "size-tiered")).obstacle())
+    assertThat(PairVerdict.of(Metric.READ_P50, at(idle, "leveled"), at(normal, "size-tiered")).reason())
         .contains("idle priority");
   }
 
@@ -80,8 +80,8 @@ class UnequalMethodsTest {
     assertThat(points).map(each -> Objects.requireNonNull(each.shown().workload().method()))
         .map(CellMethod::preconditioningOverwrites)
         .containsExactly(3.0, 0.0, 0.0);
-    assertThat(PairVerdict.of(Metric.ENGINE_WRITE, points.get(0), points.get(1)).obstacle()).doesNotContain("aged");
-    assertThat(PairVerdict.of(Metric.ENGINE_WRITE, points.get(0), points.get(2)).obstacle())
+    assertThat(PairVerdict.of(Metric.ENGINE_WRITE, points.get(0), points.get(1)).reason()).doesNotContain("aged");
+    assertThat(PairVerdict.of(Metric.ENGINE_WRITE, points.get(0), points.get(2)).reason())
         .isEqualTo("the stores were aged differently");
   }
 

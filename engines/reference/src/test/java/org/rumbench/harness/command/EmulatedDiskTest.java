@@ -84,7 +84,7 @@ class EmulatedDiskTest {
       assertThat(cell.marks()).noneMatch(mark -> mark.kind() == MarkKind.CACHED_READS);
     });
     assertThat(designs.getLast().shown().marks()).anyMatch(mark -> mark.reason().contains("it maps its files"));
-    assertThat(PairVerdict.of(Metric.MAX_THROUGHPUT, designs.getLast(), designs.getFirst()).obstacle())
+    assertThat(PairVerdict.of(Metric.MAX_THROUGHPUT, designs.getLast(), designs.getFirst()).reason())
         .contains("did not read from the device");
     assertThat(GoalRow.of(run).getLast().leftOut()).contains(MarkKind.CACHED_READS);
     assertThat(directory.resolve("run").resolve(RunStore.REPORT_FILE)).content().contains("on an emulated disk");

@@ -26,11 +26,10 @@ import org.rumbench.analysis.metric.Uncertainty;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.text.Units;
-import org.rumbench.analysis.verdict.PairEvidence;
+import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.analysis.verdict.Rivals;
-import org.rumbench.analysis.verdict.Standing;
 import org.rumbench.analysis.warning.DriverTime;
 import org.rumbench.analysis.warning.FreeTime;
 import org.rumbench.result.Cell;
@@ -58,7 +57,7 @@ public record AnswerTable(
   public static final String MEAN_AND_PEAK = "mean (peak)";
 
   static final String MODELLED = "Simulated times are modelled, not measured.";
-  static final String NEEDS_REPEATS = "Some values are not compared: " + PairEvidence.NEEDS_REPEATS + ".";
+  static final String NEEDS_REPEATS = "Some values are not compared: " + Obstacle.NEEDS_REPEATS.reason() + ".";
   static final AnswerTable NONE = new AnswerTable(List.of(), List.of(), false, List.of(), "");
   static final StudyView.Labels NO_LABELS = new StudyView.Labels("", _ -> "");
 
@@ -92,10 +91,6 @@ public record AnswerTable(
       return new Entry(new Estimate(value, null, null, 1), Placing.NONE, hasWarning, List.of(), null);
     }
 
-    Entry placed(Placing.Kind kind) {
-      return new Entry(estimate, Placing.of(kind), hasWarning, verdicts, peak);
-    }
-
     Entry withoutVerdicts() {
       return new Entry(estimate, Placing.NONE, hasWarning, List.of(), peak);
     }
@@ -112,11 +107,6 @@ public record AnswerTable(
     /// The median of the repeats; NaN if there is none.
     public double value() {
       return estimate.median();
-    }
-
-    /// What its verdicts say.
-    public Standing standing() {
-      return Standing.of(verdicts);
     }
 
     /// The value, with an asterisk if a warning affects it, and its peak.
@@ -269,7 +259,7 @@ public record AnswerTable(
     List<PairVerdict> uncompared = rows.stream().flatMap(row -> row.entries.stream())
         .filter(entry -> entry.placing.kind() == Placing.Kind.NOT_COMPARED)
         .flatMap(entry -> entry.verdicts.stream()).toList();
-    if (uncompared.stream().anyMatch(pair -> pair.obstacle().equals(PairEvidence.NEEDS_REPEATS))) {
+    if (uncompared.stream().anyMatch(pair -> pair.obstacle() == Obstacle.NEEDS_REPEATS)) {
       notes.add(NEEDS_REPEATS);
     }
     if (uncompared.stream().anyMatch(PairVerdict::lacksMetric)) {
@@ -326,6 +316,6 @@ public record AnswerTable(
         .flatMap(entry -> entry.verdicts().stream()
             .filter(pair -> !pair.isCompared() || pair.equals(entry.placing().toBest())))
         .filter(pair -> pair.outcome() == PairVerdict.Outcome.UNDECIDED)
-        .filter(pair -> !pair.obstacle().equals(RateBounds.OVERLAP));
+        .filter(pair -> pair.obstacle() != Obstacle.OVERLAPPING_STEPS);
   }
 }

@@ -48,8 +48,7 @@ public record ValueTable(List<String> columns, List<Group> groups, List<String> 
 
     /// Whether it is the best, or does not differ significantly from the best.
     public boolean isLeading() {
-      Placing.Kind kind = entry.placing().kind();
-      return !isOfBaseline && (kind == Placing.Kind.BEST || kind == Placing.Kind.NO_DIFFERENCE);
+      return entry.placing().isLeading();
     }
 
     boolean isUncompared() {

@@ -29,14 +29,13 @@ final class WorkloadNotes {
           + "stores: one engine per design, without the cluster. It does not hold for inserts into an aged store.");
     }
     if (metrics.stream().anyMatch(Metric::isLatency) && cells.stream().anyMatch(AgedStore::hardlyWritesInRun)) {
-      notes.add("With under 10 % writes, the tails of gets depend on which compactions they happen to meet, and peak "
-          + "space omits the timed phases.");
+      notes.add("With under 10 % writes, peak space omits the timed phases.");
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && cells.stream().anyMatch(WorkloadTable::isLoadAlone)) {
       notes.add("The load's throughput omits the compactions that it leaves pending.");
     }
     notes.add(metrics.stream().anyMatch(Metric::isLatency) ? withoutLatency(run) : "");
-    List<String> replaced = List.of(AnswerTable.MODELLED, AnswerTable.NEEDS_REPEATS, blindUpdates(run).orElse(""));
+    List<String> replaced = List.of(AnswerTable.MODELLED, blindUpdates(run).orElse(""));
     general.stream().filter(note -> !replaced.contains(note)).forEach(notes::add);
     notes.add(departures(cells));
     notes.add(Headlines.hasBinding(CellSummary.of(run), metrics) ? Headlines.BINDING : "");

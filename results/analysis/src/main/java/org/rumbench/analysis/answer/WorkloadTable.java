@@ -9,16 +9,12 @@ import org.rumbench.analysis.answer.ValueTable.Group;
 import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.answer.ValueTable.Value;
 import org.rumbench.analysis.metric.CellSummary;
-import org.rumbench.analysis.metric.CompactionCycles;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.text.Groups;
-import org.rumbench.analysis.verdict.PairVerdict;
-import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.analysis.warning.MissingValue;
-import org.rumbench.analysis.warning.RunWarnings;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
@@ -142,12 +138,8 @@ final class WorkloadTable {
   /// Says that the reads are scans, and at which rate a latency was measured.
   private static String qualifier(List<CellSummary> point, Metric metric) {
     boolean isOfReads = metric.equals(Metric.REQUEST_FILE_READS) || metric.equals(Metric.READ_P99);
-    return (isOfReads && point.stream().anyMatch(WorkloadTable::onlyScans) ? " (scans)" : "")
+    return (isOfReads && point.stream().anyMatch(CellSummary::onlyScans) ? " (scans)" : "")
         + OfferedRate.range(point, metric);
-  }
-
-  static boolean onlyScans(CellSummary summary) {
-    return summary.estimate(Metric.SCAN_FILE_READS).isPresent() && summary.estimate(Metric.FILE_READS).isEmpty();
   }
 
   private Field field(String point, CellSummary own, List<Metric> metrics, String form) {
@@ -161,26 +153,6 @@ final class WorkloadTable {
   /// The workloads of a single design are no rivals.
   private AnswerTable.Entry entry(CellSummary own, Metric metric) {
     AnswerTable.Entry entry = AnswerTable.entry(rivals, own, metric);
-    if (rivals.isOfOneDesign()) {
-      return entry.withoutVerdicts();
-    }
-    boolean isByChance = metric.isLatency() && entry.placing().kind() == Placing.Kind.WORSE && meetsFewCompactions(own);
-    return isByChance ? entry.placed(Placing.Kind.NO_DIFFERENCE) : undecidedAsTie(entry);
-  }
-
-  /// Then the tail of its gets depends on whether a large compaction happened to fall into the phase.
-  private static boolean meetsFewCompactions(CellSummary own) {
-    return AgedStore.hardlyWritesInRun(own.shown()) && !onlyScans(own)
-        && own.median(Metric.COMPACTION_CYCLES) < CompactionCycles.ENOUGH;
-  }
-
-  /// A pair that only more data could decide shows no significant difference.
-  private static AnswerTable.Entry undecidedAsTie(AnswerTable.Entry entry) {
-    if (entry.placing().kind() != Placing.Kind.NOT_COMPARED
-        || !entry.verdicts().stream().allMatch(RunWarnings::needsMoreData)) {
-      return entry;
-    }
-    boolean isWorse = entry.verdicts().stream().anyMatch(PairVerdict::isWorse);
-    return entry.placed(isWorse ? Placing.Kind.WORSE : Placing.Kind.NO_DIFFERENCE);
+    return rivals.isOfOneDesign() ? entry.withoutVerdicts() : entry;
   }
 }

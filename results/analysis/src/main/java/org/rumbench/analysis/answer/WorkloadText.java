@@ -3,6 +3,7 @@ package org.rumbench.analysis.answer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.answer.ValueTable.Value;
@@ -45,7 +46,7 @@ final class WorkloadText {
 
   private static Optional<String> clause(ValueTable table, Subject subject) {
     List<Value> values = table.values().filter(value -> subject.metrics.contains(value.metric())).toList();
-    if (values.stream().noneMatch(value -> value.isLeading() || value.isUncompared())) {
+    if (values.stream().noneMatch(value -> isUnbeaten(value) || value.isUncompared())) {
       return Optional.empty();
     }
     boolean areAllCompared = values.stream().noneMatch(Value::isUncompared);
@@ -53,7 +54,7 @@ final class WorkloadText {
         .map(design -> design.getKey() + " (" + workloads(design.getValue()) + ")")
         .collect(Collectors.joining(", "));
     if (leads.isEmpty()) {
-      boolean isCompared = values.stream().anyMatch(Value::isLeading);
+      boolean isCompared = values.stream().anyMatch(WorkloadText::isUnbeaten);
       String tie = Placing.Kind.NO_DIFFERENCE.words() + (areAllCompared ? "" : " where compared");
       return Optional.of("in " + subject.noun + ": " + (isCompared ? tie : Placing.Kind.NOT_COMPARED.words()));
     }
@@ -61,17 +62,22 @@ final class WorkloadText {
     return Optional.of("in " + subject.noun + ": " + leads + remark);
   }
 
-  /// The best of the marked values, in each workload in which some design is worse. Those with a warning are named
+  /// The best of the compared values, in each workload in which some design is worse. Those with a warning are named
   /// only if there are no others.
   private static List<Value> leaders(List<Value> values) {
     Comparator<Value> byCost =
         Comparator.comparingDouble(value -> (value.metric().isMoreBetter() ? -1 : 1) * value.entry().value());
     List<Value> all = Groups.grouped(values, Value::point).values().stream()
         .filter(row -> row.stream().anyMatch(value -> value.entry().placing().kind() == Placing.Kind.WORSE))
-        .flatMap(row -> row.stream().filter(Value::isLeading).min(byCost).stream())
+        .flatMap(row -> row.stream().filter(WorkloadText::isUnbeaten).min(byCost).stream())
         .toList();
     List<Value> certain = all.stream().filter(value -> !value.entry().hasWarning()).toList();
     return certain.isEmpty() ? all : certain;
+  }
+
+  private static boolean isUnbeaten(Value value) {
+    return Set.of(Placing.Kind.BEST, Placing.Kind.BEST_COMPARED, Placing.Kind.NO_DIFFERENCE)
+        .contains(value.entry().placing().kind()) && !value.isOfBaseline();
   }
 
   private static String workloads(List<Value> values) {

@@ -137,6 +137,11 @@ public record CellSummary(
         .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).distinct().toList();
   }
 
+  /// Whether it scans and has no gets.
+  public boolean onlyScans() {
+    return estimate(Metric.SCAN_FILE_READS).isPresent() && estimate(Metric.FILE_READS).isEmpty();
+  }
+
   /// Whether any phase of any repeat was overloaded.
   public boolean isOverloaded() {
     return marks().contains(MarkKind.OVERLOADED);

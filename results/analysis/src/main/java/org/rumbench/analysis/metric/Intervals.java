@@ -20,8 +20,6 @@ public final class Intervals {
   /// These have an interval too: that of the same metric of a replica, scaled.
   private static final List<Metric> SCALED = List.of(Metric.CLUSTER_SPACE_MEAN, Metric.CLUSTER_FILE_READS);
 
-  /// The obstacle of a pair that a longer run may decide.
-  public static final String TOO_WIDE = "the interval is too wide to exclude a difference";
   /// Under these warnings, blocks that agree prove nothing.
   private static final Set<MarkKind> VOIDING =
       Set.of(MarkKind.UNSETTLED, MarkKind.NOT_STEADY, MarkKind.UNCOUNTED_WRITES, MarkKind.EMPTY_STORE);

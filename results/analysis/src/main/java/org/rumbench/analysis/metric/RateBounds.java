@@ -18,7 +18,6 @@ public record RateBounds(double low, double high) {
   public static final String NOTE = "A rate's bounds are steps that clearly met and clearly missed the target or fell "
       + "behind; its ratio is as coarse as these steps.";
 
-  public static final String OVERLAP = "no step of the rate sweep separates some designs";
   private static final Set<String> BOUNDED = Set.of("ladder.rate-at-target", "ladder.max-rate");
 
   private static MetricSpec spec(String key, String title) {

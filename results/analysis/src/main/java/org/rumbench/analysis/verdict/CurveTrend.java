@@ -50,7 +50,7 @@ public record CurveTrend(Metric metric, List<CellSummary> points, List<PairVerdi
   }
 
   private static boolean lacksRepeats(PairVerdict pair) {
-    return !pair.isCompared() && pair.obstacle().equals(PairEvidence.NEEDS_REPEATS);
+    return !pair.isCompared() && pair.obstacle() == Obstacle.NEEDS_REPEATS;
   }
 
   /// Whether it changes in a direction in which no pair is decided.

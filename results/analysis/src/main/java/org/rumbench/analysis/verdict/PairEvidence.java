@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.CompactionCycles;
 import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
@@ -19,8 +20,10 @@ import org.rumbench.analysis.statistics.RatioInterval;
 import org.rumbench.analysis.statistics.SamplePair;
 import org.rumbench.analysis.verdict.PairVerdict.Basis;
 import org.rumbench.analysis.verdict.PairVerdict.Outcome;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
 
 /// The rules that give a [PairVerdict]. `docs/internals/statistics.md` states them.
 public record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, boolean needsCommonRate) {
@@ -28,14 +31,44 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
   private static final double SIGNIFICANCE = 0.01;
   /// The fewest repeats of each side with which the rank-sum test reaches that.
   public static final int MIN_REPEATS = 5;
-  public static final String NEEDS_REPEATS = "it takes " + MIN_REPEATS + " repeats to tell a difference from noise";
-  public static final String UNEQUAL_RATES = "the offered rates differ";
-  public static final String DISTURBED = "the machine disturbed the run";
   /// With the intervals of blocks: the least gap that counts, and the widest interval of an equal pair.
   private static final double MIN_GAP = 0.02;
   private static final double MAX_EQUAL_GAP = 0.05;
 
+  /// An obstacle with its words.
+  private record Bar(Obstacle obstacle, String reason) {
+    Bar(Obstacle obstacle) {
+      this(obstacle, obstacle.reason());
+    }
+
+    boolean isNone() {
+      return obstacle == Obstacle.NONE;
+    }
+  }
+
   PairVerdict verdict() {
+    PairVerdict pair = ofEvidence();
+    return pair.isDecided() && losesByChance(pair.isWorse() ? subject : reference)
+        ? verdict(pair.ratio(), pair.interval(), pair.basis(), pair.margin(), Outcome.UNDECIDED,
+            new Bar(Obstacle.FEW_COMPACTIONS))
+        : pair;
+  }
+
+  private PairVerdict verdict(
+      double ratio, @Nullable RatioInterval interval, Basis basis, double margin, Outcome outcome, Bar bar) {
+    return new PairVerdict(
+        metric, subject, reference, ratio, interval, basis, margin, outcome, warnings(), bar.obstacle, bar.reason);
+  }
+
+  /// With few writes, a design's tail of gets depends on whether a large compaction happened to fall into the phase.
+  private boolean losesByChance(CellSummary loser) {
+    boolean isTail = metric.isLatency() && metric.family() != MetricFamily.MEDIAN_LATENCY;
+    return isTail && OfferedRate.phaseOf(metric).equals(Phase.RUN) && subject.sweep().equals(reference.sweep())
+        && AgedStore.hardlyWritesInRun(loser.shown()) && !loser.onlyScans()
+        && loser.median(Metric.COMPACTION_CYCLES) < CompactionCycles.ENOUGH;
+  }
+
+  private PairVerdict ofEvidence() {
     Metric inTurns = both().allMatch(this::drainedNothing) ? Metric.MAX_THROUGHPUT : metric;
     return PairedRatio.of(inTurns, subject, reference)
         .filter(_ -> MethodPart.obstacle(metric, subject, reference).isEmpty())
@@ -49,13 +82,13 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
 
   private PairVerdict ofSteps(RateBounds own, RateBounds other) {
     double ratio = ratio(subject, reference);
-    String obstacle = obstacle(new Margin(0, 0));
-    if (obstacle.isEmpty() && !own.isAbove(other) && !other.isAbove(own)) {
-      obstacle = RateBounds.OVERLAP;
+    Bar bar = bar(new Margin(0, 0));
+    if (bar.isNone() && !own.isAbove(other) && !other.isAbove(own)) {
+      bar = new Bar(Obstacle.OVERLAPPING_STEPS);
     }
-    Outcome outcome = outcome(ratio, obstacle.isEmpty(), false);
+    Outcome outcome = outcome(ratio, bar.isNone(), false);
     RatioInterval range = own.over(other).orElse(null);
-    return new PairVerdict(metric, subject, reference, ratio, range, Basis.STEPS, 0, outcome, warnings(), obstacle);
+    return verdict(ratio, range, Basis.STEPS, 0, outcome, bar);
   }
 
   /// Short blocks and coarse steps overstate the error, so enough repeats may show more.
@@ -73,16 +106,15 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
   private PairVerdict ofBlocks(RatioInterval welch) {
     double ratio = ratio(subject, reference);
     RatioInterval interval = welch.including(ratio);
-    String obstacle = obstacle(new Margin(MIN_GAP, 0));
+    Bar bar = bar(new Margin(MIN_GAP, 0));
     boolean differs = interval.excludesOne() && Math.max(ratio, ratio(reference, subject)) >= 1 + MIN_GAP;
     Outcome outcome =
-        obstacle.isEmpty() ? outcome(ratio, differs, interval.isWithin(MAX_EQUAL_GAP)) : Outcome.UNDECIDED;
-    if (obstacle.isEmpty() && outcome == Outcome.UNDECIDED) {
-      obstacle = Intervals.TOO_WIDE;
+        bar.isNone() ? outcome(ratio, differs, interval.isWithin(MAX_EQUAL_GAP)) : Outcome.UNDECIDED;
+    if (bar.isNone() && outcome == Outcome.UNDECIDED) {
+      bar = new Bar(Obstacle.TOO_WIDE);
     }
     double margin = outcome == Outcome.EQUAL ? MAX_EQUAL_GAP : MIN_GAP;
-    return new PairVerdict(
-        metric, subject, reference, ratio, interval, Basis.BLOCKS, margin, outcome, warnings(), obstacle);
+    return verdict(ratio, interval, Basis.BLOCKS, margin, outcome, bar);
   }
 
   /// Without a backlog, the drained throughput is that of the closed loop, which turns measure.
@@ -97,9 +129,10 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
     double margin = Margin.ofTests(metric).fraction();
     Outcome outcome = outcome(paired.ratio(), paired.isDecided(), interval.isWithin(margin));
     List<String> stalled = pair.stalled().stream().map(this::name).toList();
-    String obstacle = stalled.isEmpty() ? "" : "one stall decides the percentile of " + String.join(" and ", stalled);
-    return new PairVerdict(
-        metric, subject, reference, paired.ratio(), interval, Basis.TURNS, margin, outcome, warnings(), obstacle);
+    Bar bar = stalled.isEmpty()
+        ? new Bar(Obstacle.NONE)
+        : new Bar(Obstacle.ONE_STALL, "one stall decides the percentile of " + String.join(" and ", stalled));
+    return verdict(paired.ratio(), interval, Basis.TURNS, margin, outcome, bar);
   }
 
   private PairVerdict ofRepeats() {
@@ -110,17 +143,16 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
     double ratio = ratio(subject, reference);
     RatioInterval ends = tested == null ? values.range() : tested;
     RatioInterval interval = ends == null ? null : ends.including(ratio);
-    String obstacle = obstacle(margin);
-    Outcome outcome = obstacle.isEmpty() ? outcome(ratio, interval, basis, margin) : Outcome.UNDECIDED;
+    Bar bar = bar(margin);
+    Outcome outcome = bar.isNone() ? outcome(ratio, interval, basis, margin) : Outcome.UNDECIDED;
     if (isOverstated(outcome, basis)) {
       outcome = Outcome.UNDECIDED;
-      obstacle = Intervals.TOO_WIDE;
+      bar = new Bar(Obstacle.TOO_WIDE);
     }
-    if (obstacle.isEmpty() && outcome == Outcome.UNDECIDED && basis == Basis.MARGIN) {
-      obstacle = NEEDS_REPEATS;
+    if (bar.isNone() && outcome == Outcome.UNDECIDED && basis == Basis.MARGIN) {
+      bar = new Bar(Obstacle.NEEDS_REPEATS);
     }
-    return new PairVerdict(
-        metric, subject, reference, ratio, interval, basis, margin.fraction(), outcome, warnings(), obstacle);
+    return verdict(ratio, interval, basis, margin.fraction(), outcome, bar);
   }
 
   /// A value without an interval must not look more certain than one with an interval.
@@ -186,32 +218,34 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
     return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
   }
 
-  private String obstacle(Margin margin) {
+  private Bar bar(Margin margin) {
     Optional<String> ofOne = both()
         .flatMap(each -> obstacleOf(each).map(words -> name(each) + " " + words).stream())
         .findFirst();
     if (ofOne.isPresent()) {
-      return ofOne.get();
+      return new Bar(Obstacle.UNEQUAL_TERMS, ofOne.get());
     }
     if (metric.isTimed() && subject.shown().isSimulated() != reference.shown().isSimulated()) {
-      return "only one of the times is modelled";
+      return new Bar(Obstacle.UNEQUAL_TERMS, "only one of the times is modelled");
     }
     Optional<String> ofMethod = MethodPart.obstacle(metric, subject, reference);
     if (ofMethod.isPresent()) {
-      return ofMethod.get();
+      return ReplayedParts.areUnequal(subject, reference)
+          ? new Bar(Obstacle.UNEQUAL_PARTS)
+          : new Bar(Obstacle.UNEQUAL_TERMS, ofMethod.get());
     }
     if (metric.family() == MetricFamily.PEAK_SPACE
         && both().filter(each -> each.marks().contains(MarkKind.OWN_COUNTERS)).count() == 1) {
-      return "an external engine's peak omits preallocated space";
+      return new Bar(Obstacle.UNEQUAL_TERMS, "an external engine's peak omits preallocated space");
     }
     String phase = OfferedRate.phaseOf(metric);
     if (needsCommonRate && metric.isLatency() && !SweptKeys.differInRate(subject, reference)
         && OfferedRate.common(List.of(subject, reference), phase).isEmpty()) {
-      return UNEQUAL_RATES;
+      return new Bar(Obstacle.UNEQUAL_RATES);
     }
     boolean isDisturbed = both().anyMatch(each -> each.warnings(metric).contains(MarkKind.DISTURBED));
     // Where no ratio would decide, the missing repeats are the obstacle, on a quiet machine too.
-    return isDisturbed && Double.isFinite(margin.fraction()) ? DISTURBED : "";
+    return new Bar(isDisturbed && Double.isFinite(margin.fraction()) ? Obstacle.DISTURBED : Obstacle.NONE);
   }
 
   /// Why one side gets no verdict, as words that follow its name.

@@ -32,10 +32,11 @@ import org.rumbench.result.RunRecord;
 ///                  would decide with so few repeats
 /// @param outcome   the subject's value against the reference's
 /// @param warnings  those that cast doubt on the ratio; they do not change the outcome unless they are the obstacle
-/// @param obstacle  a clause on why the pair cannot be judged, such as `bitcask was overloaded`; else empty
+/// @param obstacle  why the pair cannot be judged
+/// @param reason    the obstacle as a clause, such as `bitcask was overloaded`; empty without one
 public record PairVerdict(
     Metric metric, CellSummary subject, CellSummary reference, double ratio, @Nullable RatioInterval interval,
-    Basis basis, double margin, Outcome outcome, List<MarkKind> warnings, String obstacle) {
+    Basis basis, double margin, Outcome outcome, List<MarkKind> warnings, Obstacle obstacle, String reason) {
   /// An undecided pair that is further apart, and has no interval, counts as not compared.
   static final double MAX_CLOSE_RATIO = 1.15;
 
@@ -112,10 +113,12 @@ public record PairVerdict(
 
   /// Whether the two were compared, so that only their noise can have left the pair undecided.
   public boolean isCompared() {
-    if (obstacle.equals(RateBounds.OVERLAP) || obstacle.equals(PairEvidence.NEEDS_REPEATS)) {
-      return Double.isFinite(margin) && (interval != null || Math.max(ratio, 1 / ratio) <= MAX_CLOSE_RATIO);
-    }
-    return obstacle.isEmpty() || basis == Basis.TURNS || obstacle.equals(Intervals.TOO_WIDE);
+    return switch (obstacle) {
+      case NONE, TOO_WIDE, ONE_STALL -> true;
+      case NEEDS_REPEATS, OVERLAPPING_STEPS ->
+          Double.isFinite(margin) && (interval != null || Math.max(ratio, 1 / ratio) <= MAX_CLOSE_RATIO);
+      case UNEQUAL_RATES, UNEQUAL_PARTS, DISTURBED, FEW_COMPACTIONS, UNEQUAL_TERMS -> false;
+    };
   }
 
   /// Whether the metric does not apply to one of the two, as memory per key to an index that lives in a cache.
@@ -195,7 +198,7 @@ public record PairVerdict(
       return "";
     }
     if (isTooWide()) {
-      return basis == Basis.TURNS && !obstacle.isEmpty() ? "(one stall)" : "(wide interval)";
+      return obstacle == Obstacle.ONE_STALL ? "(one stall)" : "(wide interval)";
     }
     return (basis == Basis.MARGIN || basis == Basis.STEPS ? "(range " : "(") + interval.text(isInverted) + ")";
   }
@@ -207,7 +210,7 @@ public record PairVerdict(
   /// The outcome for a table: `bitcask is better`, `no significant difference`, or `not compared` with the reason.
   public String words() {
     if (!isDecided()) {
-      return Placing.wordsOf(this) + (isCompared() ? "" : ": " + obstacle);
+      return Placing.wordsOf(this) + (isCompared() ? "" : ": " + reason);
     }
     return winner().map(each -> each.name() + " is better")
         .orElse(subject.name() + " is " + outcome.name().toLowerCase(Locale.ROOT));

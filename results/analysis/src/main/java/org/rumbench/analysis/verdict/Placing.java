@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.statistics.RatioInterval;
+import org.rumbench.result.Direction;
 
 /// The one form of a result: its ratio to the best value or to its baseline, and the verdict on that ratio. It has no
 /// rule of its own.
@@ -14,7 +15,9 @@ import org.rumbench.analysis.statistics.RatioInterval;
 /// @param factor   how many times worse the value is, or with [Kind#BETTER] how many times better; NaN without a ratio
 /// @param interval of the factor, such as `(1.21 to 1.81)`; may be empty
 /// @param toBest   its verdict against the best rival that may be compared, or its baseline; null if it is that itself
-public record Placing(Kind kind, double factor, String interval, @Nullable PairVerdict toBest) {
+/// @param isLeading whether it is the best value of all its rivals, or has no significant difference from that value.
+///                 This is the only meaning of bold type.
+public record Placing(Kind kind, double factor, String interval, @Nullable PairVerdict toBest, boolean isLeading) {
   /// Explains the abbreviation of [#brief].
   public static final String LEGEND = "~ means " + Kind.NO_DIFFERENCE.words() + ".";
 
@@ -23,6 +26,8 @@ public record Placing(Kind kind, double factor, String interval, @Nullable PairV
   /// Where a value stands.
   public enum Kind {
     BEST("best"),
+    /// The best of the compared values, beside a better one that is not compared.
+    BEST_COMPARED("best compared"),
     WORSE("worse"),
     /// Only against a baseline.
     BETTER("better"),
@@ -49,39 +54,44 @@ public record Placing(Kind kind, double factor, String interval, @Nullable PairV
   }
 
   public static Placing of(Kind kind) {
-    return new Placing(kind, Double.NaN, "", null);
+    return new Placing(kind, Double.NaN, "", null, kind == Kind.BEST);
   }
 
   /// `verdicts` have one subject.
   public static Placing of(List<PairVerdict> verdicts, boolean isOfBaseline) {
-    if (Standing.of(verdicts) == Standing.NONE) {
+    if (verdicts.isEmpty() || verdicts.getFirst().metric().spec().direction() == Direction.NONE) {
       return NONE;
     }
     Metric metric = verdicts.getFirst().metric();
     PairVerdict first = verdicts.stream().filter(PairVerdict::isCompared)
         .min(Comparator.comparingDouble(each -> cost(metric, each.reference()))).orElse(null);
-    if (first == null || hasBetterGroup(verdicts, first)) {
+    if (first == null) {
       return of(Kind.NOT_COMPARED);
     }
-    if (isOfBaseline || first.isWorse() || cost(metric, first.subject()) > cost(metric, first.reference())) {
-      return of(first);
-    }
-    return of(verdicts.stream().anyMatch(PairVerdict::isBetter) ? Kind.BEST : Kind.NO_DIFFERENCE);
-  }
-
-  /// Whether the best value is among rivals that are compared with each other, but not with the subject.
-  private static boolean hasBetterGroup(List<PairVerdict> verdicts, PairVerdict first) {
-    Metric metric = first.metric();
     double least = Math.min(cost(metric, first.subject()), cost(metric, first.reference()));
     List<CellSummary> rivals = verdicts.stream().map(PairVerdict::reference).toList();
-    return rivals.stream().filter(rival -> cost(metric, rival) < least).anyMatch(better ->
-        rivals.stream().anyMatch(other -> !other.equals(better) && PairVerdict.of(metric, better, other).isCompared()));
+    List<CellSummary> better = rivals.stream().filter(rival -> cost(metric, rival) < least).toList();
+    if (better.stream().anyMatch(each -> isComparedWithAny(metric, each, rivals))) {
+      return of(Kind.NOT_COMPARED);
+    }
+    boolean isLeading = !isOfBaseline && better.isEmpty() && verdicts.stream().noneMatch(PairVerdict::isWorse);
+    if (isOfBaseline || first.isWorse() || cost(metric, first.subject()) > cost(metric, first.reference())) {
+      return of(first, isLeading);
+    }
+    Kind best = better.isEmpty() ? Kind.BEST : Kind.BEST_COMPARED;
+    Kind kind = verdicts.stream().anyMatch(PairVerdict::isBetter) ? best : Kind.NO_DIFFERENCE;
+    return new Placing(kind, Double.NaN, "", null, isLeading);
   }
 
-  private static Placing of(PairVerdict pair) {
+  private static boolean isComparedWithAny(Metric metric, CellSummary own, List<CellSummary> rivals) {
+    return rivals.stream().anyMatch(other -> !other.equals(own) && PairVerdict.of(metric, own, other).isCompared());
+  }
+
+  private static Placing of(PairVerdict pair, boolean isLeading) {
     Kind kind = pair.isDecided() ? (pair.isBetter() ? Kind.BETTER : Kind.WORSE) : Kind.NO_DIFFERENCE;
     boolean isInverted = pair.metric().isMoreBetter() != pair.isBetter();
-    return new Placing(kind, isInverted ? 1 / pair.ratio() : pair.ratio(), pair.intervalText(isInverted), pair);
+    double factor = isInverted ? 1 / pair.ratio() : pair.ratio();
+    return new Placing(kind, factor, pair.intervalText(isInverted), pair, isLeading);
   }
 
   /// Whether any verdict may rank this value.

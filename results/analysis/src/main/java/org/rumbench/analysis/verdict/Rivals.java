@@ -88,17 +88,7 @@ public final class Rivals {
         : summary.pointName().equals(referencePoint);
   }
 
-  /// Whether tables and cards show the value in bold.
-  public boolean isBest(Metric metric, CellSummary own) {
-    return standing(metric, own) == Standing.BEST;
-  }
-
-  /// What the verdicts against its rivals say of a value.
-  public Standing standing(Metric metric, CellSummary own) {
-    return Standing.of(verdicts(metric, own));
-  }
-
-  /// The same in words.
+  /// Where a value stands among its rivals.
   public Placing placing(Metric metric, CellSummary own) {
     return Placing.of(verdicts(metric, own), hasBaselines());
   }

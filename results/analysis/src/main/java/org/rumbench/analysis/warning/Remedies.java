@@ -5,11 +5,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.PointSettingTexts;
+import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.verdict.PairEvidence;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.result.AgedStore;
@@ -62,7 +62,7 @@ public record Remedies(RunRecord run) {
     // The least width of an interval of file reads is the spread between seeds, which a longer run keeps.
     boolean isSharp = overwrites(cell) >= SHARP_OVERWRITES
         && pair.metric().family().has(MetricFamily.Trait.SAVED_BY_CACHE);
-    if (!pair.obstacle().equals(Intervals.TOO_WIDE) || isSharp || (!pair.metric().isTimed() && grows(cell))) {
+    if (pair.obstacle() != Obstacle.TOO_WIDE || isSharp || (!pair.metric().isTimed() && grows(cell))) {
       return moreRepeats();
     }
     return pair.metric().isTimed() ? longer(cell, OfferedRate.phaseOf(pair.metric())) : moreOverwrites(cell);

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.CompactionCycles;
 import org.rumbench.analysis.metric.Headlines;
-import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.OfferedRate;
@@ -18,11 +17,10 @@ import org.rumbench.analysis.metric.PointLabels;
 import org.rumbench.analysis.metric.Repeats;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.text.Names;
-import org.rumbench.analysis.verdict.PairEvidence;
+import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.PairedRatio;
 import org.rumbench.analysis.verdict.Placing;
-import org.rumbench.analysis.verdict.ReplayedParts;
 import org.rumbench.analysis.warning.Warning.Group;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
@@ -177,11 +175,11 @@ public final class RunWarnings {
   }
 
   private static String obstacle(PairVerdict pair) {
-    return pair.obstacle().isEmpty() ? Intervals.TOO_WIDE : pair.obstacle();
+    return pair.obstacle() == Obstacle.NONE ? Obstacle.TOO_WIDE.reason() : pair.reason();
   }
 
   public static boolean needsMoreData(PairVerdict pair) {
-    return pair.isCompared() || pair.obstacle().equals(PairEvidence.NEEDS_REPEATS);
+    return pair.isCompared() || pair.obstacle() == Obstacle.NEEDS_REPEATS;
   }
 
   private Optional<Warning> ofPair(PairVerdict pair) {
@@ -195,11 +193,11 @@ public final class RunWarnings {
     if (Stream.of(pair.subject(), pair.reference()).anyMatch(each -> PairedRatio.lacksEvents(pair.metric(), each))) {
       return Optional.of(new Warning(Group.NO_EVENTS, RAREST_STALLS, Remedy.NONE, detail));
     }
-    if (obstacle.equals(PairEvidence.DISTURBED) || pair.warnings().stream().anyMatch(BARRING::contains)
-        || pair.lacksMetric() || obstacle.equals(ReplayedParts.UNEQUAL)) {
+    if (pair.obstacle() == Obstacle.DISTURBED || pair.warnings().stream().anyMatch(BARRING::contains)
+        || pair.lacksMetric() || pair.obstacle() == Obstacle.UNEQUAL_PARTS) {
       return Optional.empty();
     }
-    Remedy remedy = obstacle.equals(PairEvidence.UNEQUAL_RATES) ? remedies.lowerRate(phase) : Remedy.NONE;
+    Remedy remedy = pair.obstacle() == Obstacle.UNEQUAL_RATES ? remedies.lowerRate(phase) : Remedy.NONE;
     return Optional.of(new Warning(Group.NOT_COMPARABLE, noun + ", since " + obstacle, remedy, detail));
   }
 

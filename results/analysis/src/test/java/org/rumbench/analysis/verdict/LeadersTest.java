@@ -31,7 +31,9 @@ class LeadersTest {
 
   private static Optional<String> best(RunRecord run, Metric metric) {
     Rivals rivals = new Rivals(run, Rivals.Kind.DESIGNS);
-    return CellSummary.of(run).stream().filter(each -> rivals.isBest(metric, each)).map(CellSummary::design).findAny();
+    return CellSummary.of(run).stream()
+        .filter(each -> rivals.placing(metric, each).kind() == Placing.Kind.BEST)
+        .map(CellSummary::design).findAny();
   }
 
   @Test

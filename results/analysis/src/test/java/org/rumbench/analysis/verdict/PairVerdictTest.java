@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.analysis.ChangedRuns;
 import org.rumbench.analysis.metric.CellSummary;
-import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
 import org.rumbench.analysis.verdict.PairVerdict.Outcome;
@@ -89,7 +88,7 @@ class PairVerdictTest {
     PairVerdict verdict = PairVerdict.of(Metric.ENGINE_SPACE_MEAN, unsettled, rival);
 
     assertThat(verdict.isDecided()).isEqualTo(isDecided);
-    assertThat(verdict.obstacle()).isEqualTo(isDecided ? "" : Intervals.TOO_WIDE);
+    assertThat(verdict.obstacle()).isEqualTo(isDecided ? Obstacle.NONE : Obstacle.TOO_WIDE);
     assertThat(PairVerdict.of(Metric.ENGINE_SPACE_MEAN, rival, unsettled).isDecided()).isEqualTo(isDecided);
   }
 
@@ -111,7 +110,7 @@ class PairVerdictTest {
   @Test
   void aMeasuredTimingWithoutTurnsNeedsFiveRepeats() {
     assertThat(timing(values(1), values(9)).outcome()).isEqualTo(Outcome.UNDECIDED);
-    assertThat(timing(values(1, 2, 3, 4), values(5, 6, 7, 8)).obstacle()).contains("5 repeats");
+    assertThat(timing(values(1, 2, 3, 4), values(5, 6, 7, 8)).reason()).contains("5 repeats");
     assertThat(timing(values(1, 2, 3, 4, 5), values(6, 7, 8, 9, 10)).isBetter()).isTrue();
   }
 
@@ -136,7 +135,7 @@ class PairVerdictTest {
 
   @Test
   void aCountThatSeedsMoveFarIsNeverEqualInOneRepeat() {
-    assertThat(verdict(MetricKind.COUNT, "debt", cell -> cell, values(0), values(3)).obstacle()).contains("5 repeats");
+    assertThat(verdict(MetricKind.COUNT, "debt", cell -> cell, values(0), values(3)).reason()).contains("5 repeats");
     assertThat(verdict(MetricKind.COUNT, "engine-space", cell -> cell, values(1.7), values(1.8)).outcome())
         .isEqualTo(Outcome.UNDECIDED);
   }
@@ -155,7 +154,7 @@ class PairVerdictTest {
     UnaryOperator<Cell> oneExternal =
         cell -> cell.design().equals("bitcask") ? ChangedRuns.marked(cell, MarkKind.OWN_COUNTERS) : cell;
 
-    assertThat(verdict(Metric.ENGINE_SPACE_PEAK, ChangedRuns.cells(run, oneExternal)).obstacle())
+    assertThat(verdict(Metric.ENGINE_SPACE_PEAK, ChangedRuns.cells(run, oneExternal)).reason())
         .contains("preallocated");
   }
 
@@ -164,7 +163,7 @@ class PairVerdictTest {
     RunRecord unequal =
         ChangedRuns.cells(run, cell -> ChangedRuns.rate(cell, Phase.RUN, cell.design().equals("bitcask") ? 9 : 1));
 
-    assertThat(verdict(Metric.READ_P50, unequal).obstacle()).isEqualTo("the offered rates differ");
+    assertThat(verdict(Metric.READ_P50, unequal).reason()).isEqualTo("the offered rates differ");
   }
 
   /// The level of 1 %, and three standard errors of 300 trials.
