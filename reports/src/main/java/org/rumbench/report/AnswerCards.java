@@ -10,12 +10,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.AnswerTable;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
-import org.rumbench.analysis.metric.Uncertainty;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.text.Units;
@@ -32,9 +31,6 @@ import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Floor;
-import org.rumbench.result.Mark;
-import org.rumbench.result.MarkKind;
 
 /// The small pictures of the first screen, with their figures as a table.
 ///
@@ -47,16 +43,14 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   private static final double BUDGET_TOLERANCE = 0.05;
 
   /// Cards without a warning come first.
-  static AnswerCards of(View view, List<Metric> asked, Rivals.Kind comparison) {
+  static AnswerCards of(View view, List<Metric> asked, Rivals rivals) {
     List<Metric> metrics = asked.stream().filter(metric -> !repeatsBudget(view, metric))
-        .sorted(Comparator.comparing(
-            metric -> view.summaries().stream().anyMatch(summary -> !summary.doubts(metric).isEmpty())))
+        .sorted(Comparator.comparing(metric -> isInDoubt(view, metric)))
         .toList();
-    Rivals rivals = new Rivals(view.run(), comparison);
     if (rivals.points().size() == 1) {
       return bars(view, metrics, rivals);
     }
-    if (view.points().size() > 1 && comparison == Rivals.Kind.BASELINE) {
+    if (view.points().size() > 1 && rivals.kind() == Rivals.Kind.BASELINE) {
       return RatioCards.ofBaselines(view, metrics);
     }
     boolean isPrepared = view.run().cells().stream().anyMatch(AgedStore::isPrepared);
@@ -70,7 +64,12 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     if (areNamed && view.designs().size() == 1) {
       return bars(view, metrics, rivals);
     }
-    return areNamed ? GridCards.of(view, asked.stream().filter(metrics::contains).toList()) : curves(view, metrics);
+    List<Metric> inOrder = asked.stream().filter(metrics::contains).toList();
+    return areNamed ? GridCards.of(view, inOrder, rivals) : curves(view, metrics);
+  }
+
+  private static boolean isInDoubt(View view, Metric metric) {
+    return view.summaries().stream().anyMatch(summary -> !Value.alone(metric, summary).warnings().isEmpty());
   }
 
   /// Whether it is the peak memory, and every design filled the budget.
@@ -90,39 +89,22 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         .reduce(BarCard.DESIGN, Math::max);
     for (Metric metric : metrics) {
       List<BarCard.Bar> bars = new ArrayList<>();
-      for (int point = 0; point < rivals.points().size(); point++) {
-        List<CellSummary> designs = view.at(rivals.points().get(point).getFirst().sweep()).stream()
-            .map(each -> rivals.source(metric, each)).toList();
-        if (designs.stream().allMatch(summary -> summary.estimate(metric).isEmpty())) {
+      for (List<CellSummary> designs : rivals.points()) {
+        List<Value> values = designs.stream().map(own -> Value.of(rivals, metric, own)).toList();
+        if (values.stream().noneMatch(Value::isPresent)) {
           continue;
         }
-        for (CellSummary summary : designs) {
-          bars.add(bar(isByPoint ? pointNames(view).get(point) : summary.design(), view.style(summary.design()),
-              Uncertainty.of(metric, summary), summary.doubts(metric), rivals.placing(metric, summary).isLeading()));
-          addMedian(table, summary.name(), metric, Uncertainty.of(metric, summary), summary.doubts(metric));
-        }
-        floor(view, designs, metric, table).ifPresent(bars::add);
+        Optional<Value> floor = Value.ofFloor(view.run().floor(), metric, designs);
+        values.forEach(value ->
+            bars.add(bar(isByPoint ? value.point() : value.design(), view.style(value.design()), value)));
+        floor.ifPresent(value -> bars.add(bar(value.design(), View.FLOOR, value)));
+        Stream.concat(values.stream(), floor.stream()).forEach(value -> addMedian(table, value));
       }
       if (!bars.isEmpty()) {
         cards.put(metric, new BarCard(Headlines.title(metric), unit(view, metric), nameWidth, bars));
       }
     }
     return new AnswerCards(cards, List.of(), table);
-  }
-
-  /// The floor's bar for a latency, which is also added to the table.
-  private static Optional<BarCard.Bar> floor(View view, List<CellSummary> designs, Metric metric, Table table) {
-    Floor floor = view.run().floor();
-    OptionalDouble value =
-        OfferedRate.floor(floor, designs, phaseOf(metric)).map(metric::ofPhase).orElse(OptionalDouble.empty());
-    if (!metric.isLatency() || value.isEmpty()) {
-      return Optional.empty();
-    }
-    List<MarkKind> doubts =
-        floor.warnings(phaseOf(metric)).stream().map(Mark::kind).filter(Warnings::isDoubt).toList();
-    Estimate estimate = new Estimate(value.getAsDouble(), null, null, 1);
-    addMedian(table, AnswerTable.FLOOR_NAME, metric, Optional.of(estimate), doubts);
-    return Optional.of(bar(AnswerTable.FLOOR_NAME, View.FLOOR, Optional.of(estimate), doubts, false));
   }
 
   /// Two points side by side, with their ratio: what the step from one to the other costs each design.
@@ -134,17 +116,18 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     for (Metric metric : metrics) {
       List<PairCard.Pair> pairs = new ArrayList<>();
       for (String design : view.designs()) {
-        Optional<Estimate> before = at(view, 0, design).flatMap(summary -> Uncertainty.of(metric, summary));
-        Optional<Estimate> after = at(view, 1, design).flatMap(summary -> Uncertainty.of(metric, summary));
+        List<Optional<CellSummary>> sides = List.of(at(view, 0, design), at(view, 1, design));
+        Value before = value(metric, names.getFirst(), design, sides.getFirst());
+        Value after = value(metric, names.getLast(), design, sides.getLast());
         if (before.isPresent() || after.isPresent()) {
-          String ratio = before.isEmpty() || after.isEmpty() ? "–" : ratio(view, metric, design);
+          String ratio = before.isPresent() && after.isPresent()
+              ? ratio(Value.change(metric, sides.getFirst().orElseThrow(), sides.getLast().orElseThrow()))
+              : "–";
           String style = view.style(design);
           pairs.add(new PairCard.Pair(design,
-              bar(names.getFirst(), style + " " + PairCard.BEFORE, before, doubts(view, 0, design, metric), false),
-              bar(names.getLast(), style, after, doubts(view, 1, design, metric), false)));
-          table.row(design,
-              Stream.of(List.of(metric.spec().heading()), withEnds(before), withEnds(after), List.of(ratio))
-                  .flatMap(List::stream).toList());
+              bar(before.point(), style + " " + PairCard.BEFORE, before), bar(after.point(), style, after)));
+          table.row(design, Stream.of(List.of(metric.spec().heading()), withEnds(before.estimate()),
+              withEnds(after.estimate()), List.of(ratio)).flatMap(List::stream).toList());
         }
       }
       if (!pairs.isEmpty()) {
@@ -163,22 +146,18 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     return view.at(view.points().get(point)).stream().filter(summary -> summary.design().equals(design)).findFirst();
   }
 
-  private static String ratio(View view, Metric metric, String design) {
-    PairVerdict verdict = PairVerdict.of(metric, at(view, 1, design).orElseThrow(), at(view, 0, design).orElseThrow());
+  private static String ratio(PairVerdict verdict) {
     return verdict.text() + (verdict.isDecided() ? "" : ", " + verdict.words());
   }
 
-  private static List<MarkKind> doubts(View view, int point, String design, Metric metric) {
-    return at(view, point, design).map(summary -> summary.doubts(metric)).orElse(List.of());
+  private static Value value(Metric metric, String point, String design, Optional<CellSummary> own) {
+    return own.map(summary -> Value.alone(metric, summary)).orElse(Value.notRun(metric, point, design));
   }
 
-  /// A value in doubt is drawn hollow and gets an asterisk.
-  private static BarCard.Bar bar(
-      String name, String style, Optional<Estimate> estimate, List<MarkKind> doubts, boolean isFirst) {
-    return new BarCard.Bar(name, style + (doubts.isEmpty() ? "" : " " + BarCard.DOUBTFUL),
-        estimate.map(Estimate::median).orElse(Double.NaN),
-        estimate.map(each -> Text.number(each.median())).orElse("–") + (doubts.isEmpty() ? "" : "*"),
-        estimate.map(Estimate::low).orElse(null), estimate.map(Estimate::high).orElse(null), isFirst);
+  /// A value in doubt is drawn hollow.
+  private static BarCard.Bar bar(String name, String style, Value value) {
+    return new BarCard.Bar(name, style + (value.hasWarning() ? " " + BarCard.DOUBTFUL : ""), value.median(),
+        value.number(), value.estimate().low(), value.estimate().high(), value.isLeading());
   }
 
   /// A table for [#addMedian].
@@ -186,9 +165,15 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     return new Table("Median of the repeats", List.of("design", "metric", "median", "low", "high", "warnings"));
   }
 
-  static void addMedian(Table table, String name, Metric metric, Optional<Estimate> estimate, List<MarkKind> doubts) {
-    table.row(name, Stream.of(List.of(metric.spec().heading()), withEnds(estimate), List.of(Warnings.words(doubts)))
+  static void addMedian(Table table, Value value) {
+    String name = value.point().isEmpty() ? value.design() : value.design() + " (" + value.point() + ")";
+    String remark = value.isPresent() ? Warnings.words(value.warnings()) : value.verdict();
+    table.row(name, Stream.of(List.of(value.metric().spec().heading()), withEnds(value.estimate()), List.of(remark))
         .flatMap(List::stream).toList());
+  }
+
+  static List<String> withEnds(Estimate estimate) {
+    return withEnds(Optional.of(estimate));
   }
 
   /// The median and the ends of its whisker, as three cells.
@@ -207,14 +192,13 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     for (Metric metric : metrics) {
       Optional<SweepCurve> curve = SweepCurve.of(view, key, metric);
       if (curve.isPresent() && cards.size() < MOST_CURVES && curve.get().legend().size() <= MOST_LINES) {
-        boolean isInDoubt = view.summaries().stream().anyMatch(summary -> !summary.doubts(metric).isEmpty());
         Panels chart = curve.get().small((series, point) -> {
           Estimate estimate = new Estimate(point.y(), point.low(), point.high(), 1);
           return table.row(series.name(), Stream.concat(
               Stream.of(metric.spec().heading(), curve.get().valueAt(point.x())),
-              withEnds(Optional.of(estimate)).stream()).toList()).lastRow();
+              withEnds(estimate).stream()).toList()).lastRow();
         });
-        cards.put(metric, new CurveCard(Headlines.title(metric) + (isInDoubt ? "*" : ""),
+        cards.put(metric, new CurveCard(Headlines.title(metric) + (isInDoubt(view, metric) ? "*" : ""),
             unit(view, metric) + curve.get().scale(), chart));
         curve.get().legend().forEach(each -> legend.putIfAbsent(each.name(), each));
       }

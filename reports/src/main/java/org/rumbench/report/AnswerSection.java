@@ -67,14 +67,14 @@ final class AnswerSection {
       return new Parts(first, "");
     }
     RunFinding finding = new RunFinding(view.run());
-    ValueTable byWorkload = answer.byWorkload();
-    boolean hasChart = byWorkload == null && (view.points().size() > 1 || answer.chart() != null);
+    boolean isByWorkload = answer.table().hasDesignsAcross();
+    boolean hasChart = !isByWorkload && (view.points().size() > 1 || answer.chart() != null);
     List<Metric> charted = hasChart ? answer.metrics() : List.of();
     List<Metric> rest = Stream.concat(answer.metrics().stream(), Headlines.of(view.run()).stream()).distinct()
         .filter(metric -> !charted.contains(metric) && (view.run().experiment().showsTimings() || !metric.isTimed()))
         .toList();
-    AnswerCards cards = AnswerCards.of(view, charted, answer.comparison());
-    AnswerCards others = AnswerCards.of(view, rest, answer.comparison());
+    AnswerCards cards = AnswerCards.of(view, charted, answer.table().rivals());
+    AnswerCards others = AnswerCards.of(view, rest, answer.table().rivals());
     AnswerCards ratios = RatioCards.ofTurns(view, answer.metrics());
 
     String chart = figure(view, answer, cards);
@@ -82,26 +82,26 @@ final class AnswerSection {
     boolean hasCurves = answer.chart() != null || cards.cards().values().stream().anyMatch(CurveCard.class::isInstance);
     boolean isChartFirst =
         isSweep(view) && answer.chart() == null && !chart.isEmpty() && Unfinished.of(whole).isEmpty();
-    boolean isTableFirst = !table.isEmpty()
+    boolean isTableFirst = !table.isEmpty() && !isByWorkload
         && (chart.isEmpty() || (!hasCurves && !isOfRates(answer) && answer.table().rows().size() <= MAX_OPEN_ROWS));
     if (answer.chart() != null && !chart.isEmpty()) {
       view.figures().markLastAsAnswer();
     }
     String template = "";
-    if (byWorkload != null) {
-      template = keepWorkloads(whole, view, heading, answer, byWorkload);
+    if (isByWorkload) {
+      template = keepWorkloads(whole, view, heading, answer);
     } else if (isTableFirst) {
       template = keepScreen(view, heading, answer, table::draw, table.caption(), isChartFirst,
           simulation.filter(TailSimulation::hasTable));
     } else if (!chart.isEmpty()) {
       template = keepScreen(view, heading, answer, answer.chart() == null
-          ? width -> Legend.above(picture(cards).draw(width), cards.legend())
+          ? width -> Legend.above(picture(cards, answer).draw(width), cards.legend())
           : view.figures().last(), String.join(" ", finding.conditions()), isChartFirst, Optional.empty());
     }
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> {
       view.figures().keep("card " + metric.key(), view.conditionsOf(List.of(metric)),
           WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card, each.table());
-      if (byWorkload == null && answer.chart() == null && answer.metrics().contains(metric)) {
+      if (!isByWorkload && answer.chart() == null && answer.metrics().contains(metric)) {
         view.figures().markLastAsAnswer();
       }
     }));
@@ -109,12 +109,12 @@ final class AnswerSection {
     String ofCards = view.conditionsOf(cards.cards().keySet());
     if (cards.cards().size() > 1 && isOfRates(answer)) {
       view.figures().keep(
-          "throughput and tails", question, ofCards, COLUMN_WIDTH, cards.legend(), picture(cards), cards.table());
+          "throughput and tails", question, ofCards, COLUMN_WIDTH, cards.legend(), picture(cards, answer), cards.table());
     }
     if (cards.cards().size() > 1 && isScoreboard(cards)) {
       List<String> notes = List.of(PreparedMetrics.sentence(view.run()).strip(), Warning.line(answer.warnings()));
       view.figures().keep("scoreboard", question, ofCards, COLUMN_WIDTH, List.of(), width -> screen(view, heading,
-          part(List.of(), answer.sentences(), notes, picture(cards).draw(width - 2 * MARGIN))), cards.table());
+          part(List.of(), answer.sentences(), notes, picture(cards, answer).draw(width - 2 * MARGIN))), cards.table());
     }
     ratios.cards().forEach((metric, card) ->
         view.figures().keep(card.title(), view.conditionsOf(List.of(metric)), List.of(), card, ratios.table()));
@@ -124,8 +124,8 @@ final class AnswerSection {
     // The only default of a what-if is the first row of its variants.
     boolean isTableOpen = isTableFirst && !isOneDefault(view);
     String open = isTableOpen ? table.html() : "";
-    String measured = byWorkload != null
-        ? html(answer, byWorkload)
+    String measured = isByWorkload
+        ? sentences(answer) + table(answer)
         : (isChartFirst ? chart + text(answer, advice) + open : text(answer, advice) + open + chart)
             + (isTableFirst ? "" : belowChart(answer, cards, table));
     String first = "<section id=\"answer\">\n"
@@ -133,8 +133,8 @@ final class AnswerSection {
         + next
         + "<details class=\"data conditions\"><summary>Conditions</summary>\n" + conditions + "</details>\n"
         + template + "</section>\n";
-    return new Parts(first, Page.section("pairs", "Pairs", false, figure(view, ratios) + RatioCards.verdicts(view))
-        + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? "" : figure(view, others)
+    return new Parts(first, Page.section("pairs", "Pairs", false, cards(view, answer, ratios) + RatioCards.verdicts(view))
+        + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? "" : cards(view, answer, others)
             + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale. "
                 + (isScoreboard(others) ? "A grid omits the rows that have no value, or repeat another. " : "")
                 + Warning.line(new RunWarnings(view.run(), rest).ofMarks()))));
@@ -146,24 +146,21 @@ final class AnswerSection {
         .formatted(Text.escape(step.lead("")), Text.escape(step.command()), place);
   }
 
-  private static String html(RunAnswer answer, ValueTable table) {
-    return sentences(answer) + table(answer, table);
-  }
-
   /// A table of workloads above its legend, its warnings and its data table.
-  static String table(RunAnswer answer, ValueTable table) {
+  static String table(RunAnswer answer) {
+    ValueTable table = answer.table();
     TableFigure figure = new TableFigure(table);
     return figure.html()
-        + Page.paragraph("note", (table.caption(TableFigure.MARK) + " " + answer.details()).strip())
+        + Page.paragraph("note", (table.legend(TableFigure.MARK) + " " + answer.details()).strip())
         + WarningLine.html(answer.warnings())
         + Figures.data("table", figure.data());
   }
 
   /// Registers the table as a slide, and then does as [#keepScreen].
-  private static String keepWorkloads(RunRecord whole, View view, String heading, RunAnswer answer, ValueTable table) {
-    TableFigure figure = new TableFigure(table);
+  private static String keepWorkloads(RunRecord whole, View view, String heading, RunAnswer answer) {
+    TableFigure figure = new TableFigure(answer.table());
     String question = view.run().experiment().question();
-    String legend = table.caption(TableFigure.MARK);
+    String legend = answer.table().legend(TableFigure.MARK);
     String caption = legend + " " + TableExport.conditions(whole, answer);
     view.figures().keep("table", question + " " + legend, view.conditionsOfAll(), TableFigure.SLIDE, List.of(),
         width -> figure.slide(question, caption, width), null);
@@ -179,7 +176,7 @@ final class AnswerSection {
 
   /// Whether the answer is the highest rates of a rate sweep, whose table follows their chart.
   private static boolean isOfRates(RunAnswer answer) {
-    return answer.table().columns().stream().limit(1).anyMatch(column -> RATES.contains(column.metric().key()));
+    return answer.table().metrics().stream().limit(1).anyMatch(metric -> RATES.contains(metric.key()));
   }
 
   /// Named points are no sweep.
@@ -225,10 +222,10 @@ final class AnswerSection {
 
   private static String figure(View view, RunAnswer answer, AnswerCards cards) {
     StudyView.Block chart = answer.chart();
-    return chart == null ? figure(view, cards) : StudySection.chart(view, answer.study(), chart);
+    return chart == null ? cards(view, answer, cards) : StudySection.chart(view, answer.study(), chart);
   }
 
-  private static String figure(View view, AnswerCards cards) {
+  private static String cards(View view, RunAnswer answer, AnswerCards cards) {
     // The asterisk in a curve's title does not say which value it is about.
     List<Metric> curves =
         cards.cards().keySet().stream().filter(metric -> cards.cards().get(metric) instanceof CurveCard).toList();
@@ -236,16 +233,16 @@ final class AnswerSection {
     String title = cards.cards().values().stream().map(AnswerPicture.Card::title).collect(Collectors.joining("; "));
     return cards.cards().isEmpty()
         ? ""
-        : view.figures().plain(title, view.conditionsOf(cards.cards().keySet()), legend, picture(cards), cards.table());
+        : view.figures().plain(title, view.conditionsOf(cards.cards().keySet()), legend, picture(cards, answer), cards.table());
   }
 
-  private static Chart picture(AnswerCards cards) {
+  private static Chart picture(AnswerCards cards, RunAnswer answer) {
     AnswerPicture picture = new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()));
     if (!isScoreboard(cards)) {
       return picture;
     }
-    String caption =
-        GridCards.CAPTION + DrainedThroughput.note(List.copyOf(cards.cards().keySet())).map(" "::concat).orElse("");
+    String caption = GridCards.caption(answer.table().rivals())
+        + DrainedThroughput.note(List.copyOf(cards.cards().keySet())).map(" "::concat).orElse("");
     return width -> picture.draw(width).above(words(List.of(), List.of(), List.of(caption), width), GAP);
   }
 

@@ -6,10 +6,11 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.AnswerTable;
-import org.rumbench.analysis.answer.AnswerTable.Column;
-import org.rumbench.analysis.answer.AnswerTable.Entry;
-import org.rumbench.analysis.answer.AnswerTable.Row;
+import org.rumbench.analysis.answer.Value;
+import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.answer.ValueTable.Column;
+import org.rumbench.analysis.answer.ValueTable.Field;
+import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.report.draw.BarCard;
@@ -20,7 +21,7 @@ import org.rumbench.report.draw.Text;
 
 /// The table of the first screen with a bar below each value: as HTML for the page, and as a drawing for export.
 /// A cell has the value and its ratio. The numbers of their intervals are in its tooltip and in the data table.
-record BarTable(View view, AnswerTable table) {
+record BarTable(View view, ValueTable table) {
   private static final double HEAD_LINE = 16;
   private static final double HEAD_PADDING = 8;
   private static final double ROW = 40;
@@ -36,50 +37,51 @@ record BarTable(View view, AnswerTable table) {
   private record Ends(double low, double high) {}
 
   boolean isEmpty() {
-    return table.columns().isEmpty();
+    return table.isEmpty();
   }
 
   /// The legend of the cells, and the table's notes.
   String caption() {
-    boolean hasRatioWhisker = entries().anyMatch(entry -> !entry.estimate().hasEnds() && whisker(entry).isPresent());
-    boolean hasTies = entries().anyMatch(entry -> entry.placing().kind() == Placing.Kind.NO_DIFFERENCE);
-    boolean hasRatios =
-        entries().anyMatch(entry -> entry.placing().hasRatio() && entry.placing().kind() != Placing.Kind.NO_DIFFERENCE);
+    boolean hasRatioWhisker =
+        table.ranked().anyMatch(value -> !value.estimate().hasEnds() && whisker(value).isPresent());
+    boolean hasTies = table.ranked().anyMatch(value -> value.placing().kind() == Placing.Kind.NO_DIFFERENCE);
+    boolean hasRatios = table.ranked().map(Value::placing)
+        .anyMatch(each -> each.hasRatio() && each.kind() != Placing.Kind.NO_DIFFERENCE);
     String ratios = table.isOfBaselines() ? "Ratios are to the baseline." : "2× means twice as bad as the best.";
     String whiskers = whiskers() + (hasRatioWhisker ? ". Those of a timing belong to its ratio." : ".");
     return Stream.of(
+            table.leadingNote(TableFigure.MARK),
             hasRatios ? ratios : "",
             hasTies ? Placing.LEGEND : "",
-            entries().anyMatch(entry -> whisker(entry).isPresent()) ? whiskers : "",
+            table.ranked().anyMatch(value -> whisker(value).isPresent()) ? whiskers : "",
             table.remarks())
         .filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining(" "));
   }
 
   private String whiskers() {
-    return entries().map(Entry::estimate).filter(each -> each.hasEnds() && each.count() > 1).findFirst()
+    return table.ranked().map(Value::estimate).filter(each -> each.hasEnds() && each.count() > 1).findFirst()
         .map(each -> "Values are medians, and whiskers the " + each.kind())
         .orElse("Whiskers are 99 % confidence intervals");
   }
 
-  private Stream<Entry> entries() {
-    return table.rows().stream().flatMap(row -> row.entries().stream());
-  }
-
   /// Where a value stands: `best`, `1.61×` or `~`. A ratio to a baseline can go either way, and says which.
-  static String remark(Placing placing, boolean isOfBaseline) {
+  static String remark(Value value) {
+    Placing placing = value.placing();
     if (!placing.hasRatio() || placing.kind() == Placing.Kind.NO_DIFFERENCE) {
       return placing.kind().brief();
     }
-    return isOfBaseline ? placing.brief() : placing.ratioText();
-  }
-
-  private String remark(Entry entry) {
-    return remark(entry.placing(), table.isOfBaselines());
+    return value.isOfBaseline() ? placing.brief() : placing.ratioText();
   }
 
   /// A value and where it stands, each with its interval.
-  static String tip(String value, Placing placing) {
-    return placing.lines().isEmpty() ? value : value + ", " + String.join(", ", placing.lines());
+  static String tip(Value value) {
+    return Stream.concat(Stream.of(value.withInterval()), value.placing().lines().stream())
+        .collect(Collectors.joining(", "));
+  }
+
+  /// The same for each value of a field.
+  static String tip(Field field) {
+    return field.values().stream().filter(Value::isPresent).map(BarTable::tip).collect(Collectors.joining("; "));
   }
 
   /// Empty without columns.
@@ -89,23 +91,23 @@ record BarTable(View view, AnswerTable table) {
     }
     StringBuilder html = new StringBuilder("<div class=\"scroll\" tabindex=\"0\" role=\"region\" ")
         .append("aria-label=\"Headline metrics\"><table class=\"bars\">\n<thead><tr><th scope=\"col\">design</th>");
-    for (Column column : table.columns()) {
+    for (int column = 0; column < table.columns().size(); column++) {
       html.append("<th scope=\"col\">%s<small>%s</small></th>"
-          .formatted(Text.escape(column.name()), Text.escape(unit(column))));
-      if (hasLabels() && column.equals(table.columns().getFirst())) {
+          .formatted(Text.escape(table.columns().get(column).name()), Text.escape(unit(column))));
+      if (hasLabels() && column == 0) {
         html.append("<th scope=\"col\">").append(Text.escape(table.labelTitle())).append("</th>");
       }
     }
     html.append("</tr></thead>\n<tbody>\n");
     String point = "";
     for (Row row : table.rows()) {
-      if (!row.point().equals(point)) {
-        point = row.point();
+      if (!row.group().equals(point)) {
+        point = row.group();
         html.append("<tr class=\"point\"><th colspan=\"%s\">%s</th></tr>\n"
             .formatted(table.columns().size() + (hasLabels() ? 2 : 1), Text.escape(point)));
       }
       html.append("<tr><th scope=\"row\">").append(Text.escape(row.name())).append("</th>");
-      for (int column = 0; column < row.entries().size(); column++) {
+      for (int column = 0; column < row.fields().size(); column++) {
         html.append(cell(row, column));
         html.append(hasLabels() && column == 0 ? "<td>" + Text.escape(row.label()) + "</td>" : "");
       }
@@ -120,10 +122,10 @@ record BarTable(View view, AnswerTable table) {
         table.columns().stream().map(column -> column.name() + (column.unit().isEmpty() ? "" : ", " + column.unit())))
         .toList());
     for (Row row : table.rows()) {
-      data.rowOf(Table.Value.of(row.fullName()), row.entries().stream()
-          .map(entry -> Double.isNaN(entry.value())
-              ? Table.Value.of("–")
-              : new Table.Value(entry.text(), String.join(", ", entry.placing().lines()), ""))
+      data.rowOf(Table.Value.of(row.fullName()), row.fields().stream()
+          .map(field -> field.isEmpty()
+              ? Table.Value.of(missing(field))
+              : new Table.Value(field.withInterval(), String.join(", ", field.first().placing().lines()), ""))
           .toList());
     }
     return data;
@@ -133,29 +135,34 @@ record BarTable(View view, AnswerTable table) {
     return !table.labelTitle().isEmpty();
   }
 
+  private static String missing(Field field) {
+    return field.values().isEmpty() ? "–" : field.first().number();
+  }
+
   private String cell(Row row, int column) {
-    Entry entry = row.entries().get(column);
-    if (Double.isNaN(entry.value())) {
-      return "<td>–</td>";
+    Field field = row.fields().get(column);
+    if (field.isEmpty()) {
+      return "<td>" + missing(field) + "</td>";
     }
-    String number = entry.placing().isLeading() ? "<b>" + entry.number() + "</b>" : entry.number();
-    String whisker = whisker(entry).map(ends -> "<u style=\"left:%s%%;width:%s%%\"></u>".formatted(
+    Value value = field.first();
+    String number = field.text(each -> each.isLeading() ? "<b>" + each.number() + "</b>" : each.number());
+    String whisker = whisker(value).map(ends -> "<u style=\"left:%s%%;width:%s%%\"></u>".formatted(
         percent(ends.low(), column), percent(ends.high(), column) - percent(ends.low(), column))).orElse("");
     return "<td title=\"%s\">%s <span>%s</span><div><i class=\"%s\" style=\"width:%s%%\"></i>%s</div></td>".formatted(
-        Text.escape(tip(entry.text(), entry.placing())), number, Text.escape(remark(entry)), style(row, entry),
-        percent(entry.value(), column), whisker);
+        Text.escape(tip(field)), number, Text.escape(remark(value)), style(row, value),
+        percent(value.median(), column), whisker);
   }
 
   /// Turns measure only ratios, so there the whisker is that of the ratio.
-  private static Optional<Ends> whisker(Entry entry) {
-    Double low = entry.estimate().low();
-    Double high = entry.estimate().high();
+  private static Optional<Ends> whisker(Value value) {
+    Double low = value.estimate().low();
+    Double high = value.estimate().high();
     if (low != null && high != null) {
       return Optional.of(new Ends(low, high));
     }
-    PairVerdict pair = entry.placing().toBest();
+    PairVerdict pair = value.placing().toBest();
     return pair == null || pair.isTooWide() ? Optional.empty() : Optional.ofNullable(pair.interval())
-        .map(ends -> new Ends(entry.value() * ends.low() / pair.ratio(), entry.value() * ends.high() / pair.ratio()));
+        .map(ends -> new Ends(value.median() * ends.low() / pair.ratio(), value.median() * ends.high() / pair.ratio()));
   }
 
   /// Columns that do not fit beside each other go into further tables below.
@@ -173,16 +180,17 @@ record BarTable(View view, AnswerTable table) {
   /// Draws the columns from `first` up to `end`, each `step` wide.
   private Svg draw(double width, double names, double step, int first, int end) {
     List<Row> rows = table.rows().stream()
-        .filter(row -> !row.design().equals(AnswerTable.FLOOR)
-            || row.entries().subList(first, end).stream().anyMatch(entry -> !Double.isNaN(entry.value())))
+        .filter(row -> !row.design().equals(ValueTable.FLOOR)
+            || row.fields().subList(first, end).stream().anyMatch(field -> !field.isEmpty()))
         .toList();
     List<Column> columns = table.columns().subList(first, end);
     double room = step - GAP;
     List<List<String>> titles = columns.stream().map(each -> Text.lines(each.name(), room)).toList();
-    List<List<String>> units = columns.stream().map(each -> Text.lines(unit(each), room)).toList();
+    List<List<String>> units =
+        IntStream.range(first, end).mapToObj(each -> Text.lines(unit(each), room)).toList();
     List<List<String>> rowNames = rows.stream().map(row -> Text.lines(row.fullName(), names / 1.08)).toList();
-    boolean isStacked = rows.stream().flatMap(row -> row.entries().subList(first, end).stream())
-        .anyMatch(entry -> valueWidth(entry) + Text.width(remark(entry)) > room);
+    boolean isStacked = rows.stream().flatMap(row -> row.fields().subList(first, end).stream())
+        .anyMatch(field -> !field.isEmpty() && valueWidth(field) + Text.width(remark(field.first())) > room);
     double rowHeight = Math.max(ROW + (isStacked ? REMARK_LINE : 0), heightOf(rowNames) + HEAD_PADDING);
     double unitTop = heightOf(titles);
     double head = unitTop + heightOf(units) + HEAD_PADDING;
@@ -205,8 +213,8 @@ record BarTable(View view, AnswerTable table) {
   }
 
   /// In bold, with the space after it.
-  private static double valueWidth(Entry entry) {
-    return 1.2 * Text.width(entry.number()) + 6;
+  private static double valueWidth(Field field) {
+    return 1.2 * Text.width(field.text(Value::number)) + 6;
   }
 
   private static double heightOf(List<List<String>> headings) {
@@ -221,35 +229,37 @@ record BarTable(View view, AnswerTable table) {
 
   /// With `isStacked` the ratio stands below the bar, and else beside the value.
   private void draw(Svg cell, Row row, int column, boolean isStacked) {
-    Entry entry = row.entries().get(column);
-    cell.label(entry.placing().isLeading() ? "value first" : "plainvalue", 0, 17, "start", entry.number());
-    if (Double.isNaN(entry.value())) {
+    Field field = row.fields().get(column);
+    if (field.isEmpty()) {
+      cell.label("axis", 0, 17, "start", missing(field), cell.width());
       return;
     }
-    if (!remark(entry).isEmpty()) {
-      cell.label("axis", isStacked ? 0 : valueWidth(entry), isStacked ? 45 : 17, "start", remark(entry));
+    Value value = field.first();
+    cell.mixedLabel("plainvalue", 0, 17, "start", TableFigure.parts(field, Value::number), cell.width() + GAP);
+    if (!remark(value).isEmpty()) {
+      cell.label("axis", isStacked ? 0 : valueWidth(field), isStacked ? 45 : 17, "start", remark(value));
     }
-    DoubleUnaryOperator length = value -> cell.width() * percent(value, column) / 100;
-    cell.rectangle("small " + style(row, entry), 0, 23, Math.max(1, length.applyAsDouble(entry.value())), BAR,
-        tip(entry.text(), entry.placing()));
+    DoubleUnaryOperator length = number -> cell.width() * percent(number, column) / 100;
+    cell.rectangle("small " + style(row, value), 0, 23, Math.max(1, length.applyAsDouble(value.median())), BAR,
+        tip(field));
     double middle = 23 + BAR / 2;
-    whisker(entry).ifPresent(ends ->
+    whisker(value).ifPresent(ends ->
         cell.line("ends", length.applyAsDouble(ends.low), middle, length.applyAsDouble(ends.high), middle));
   }
 
-  private static String unit(Column column) {
-    return column.unit() + (column.metric().isMoreBetter() ? ", more is better" : "");
+  private String unit(int column) {
+    return table.columns().get(column).unit() + (table.metrics().get(column).isMoreBetter() ? ", more is better" : "");
   }
 
   /// The colour of the design alone, so that the choice of designs for the charts leaves the table whole.
-  private String style(Row row, Entry entry) {
-    return view.style(row.design()).replaceFirst(" d[0-9]+$", "") + (entry.hasWarning() ? " " + BarCard.DOUBTFUL : "");
+  private String style(Row row, Value value) {
+    return view.style(row.design()).replaceFirst(" d[0-9]+$", "") + (value.hasWarning() ? " " + BarCard.DOUBTFUL : "");
   }
 
   /// The place of a value in the width of its column.
   private int percent(double value, int column) {
-    double largest = table.rows().stream().mapToDouble(row -> row.entries().get(column).value())
-        .filter(Double::isFinite).max().orElse(0);
+    double largest = table.rows().stream().map(row -> row.fields().get(column)).filter(field -> !field.isEmpty())
+        .mapToDouble(field -> field.first().median()).filter(Double::isFinite).max().orElse(0);
     return largest > 0 ? Math.clamp(Math.round(100 * value / largest / SCALE), 0, 100) : 0;
   }
 }

@@ -5,38 +5,29 @@ import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.DoubleStream;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
-import org.rumbench.analysis.metric.Uncertainty;
-import org.rumbench.analysis.statistics.Estimate;
-import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.analysis.verdict.Rivals;
-import org.rumbench.analysis.warning.MissingValue;
+import org.rumbench.analysis.warning.Absence;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.GridCard;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
-import org.rumbench.report.draw.Text;
 import org.rumbench.result.AgedStore;
-import org.rumbench.result.Direction;
 import org.rumbench.result.OperationGroup;
 import org.rumbench.result.Phase;
 
 /// The scoreboard of a run with named points: for each metric a grid of points by designs.
 final class GridCards {
-  /// How to read the grids.
-  static final String CAPTION = "Ratios are to the best compared value of each row, and a darker shade is worse; "
-      + "* marks a warning, and " + Placing.LEGEND;
+  private static final String MARKS = "* marks a warning, and " + Placing.LEGEND;
 
-  private static final String NO_REASON = "–";
   /// A smaller ratio to the best is not shaded.
   private static final double MIN_SHADED_RATIO = 1.1;
   private static final Set<Metric> OF_WRITES = Set.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN);
@@ -46,52 +37,54 @@ final class GridCards {
   private final View view;
   private final Rivals rivals;
 
-  private GridCards(View view) {
+  private GridCards(View view, Rivals rivals) {
     this.view = view;
-    this.rivals = new Rivals(view.run(), Rivals.Kind.DESIGNS);
+    this.rivals = rivals;
   }
 
-  static AnswerCards of(View view, List<Metric> metrics) {
-    GridCards grids = new GridCards(view);
+  static AnswerCards of(View view, List<Metric> metrics, Rivals rivals) {
+    GridCards grids = new GridCards(view, rivals);
     Table table = AnswerCards.medians();
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     for (Metric metric : metrics) {
-      for (CellSummary summary : view.summaries()) {
-        Optional<Estimate> estimate = Uncertainty.of(metric, summary);
-        if (estimate.isPresent()) {
-          AnswerCards.addMedian(table, summary.name(), metric, estimate, summary.doubts(metric));
-        }
-      }
       if (view.summaries().stream().anyMatch(summary -> summary.estimate(metric).isPresent())) {
-        cards.put(metric,
-            new GridCard(Headlines.title(metric), AnswerCards.unit(view, metric), view.designs(), grids.rows(metric)));
+        cards.put(metric, new GridCard(
+            Headlines.title(metric), AnswerCards.unit(view, metric), view.designs(), grids.rows(metric, table)));
       }
     }
     return new AnswerCards(cards, List.of(), table);
   }
 
-  /// The shade follows the compared values alone, so a worse one is never lighter.
-  private static double loss(Metric metric, double value, DoubleStream row) {
-    DoubleSummaryStatistics all = row.summaryStatistics();
-    double ratio = metric.isMoreBetter() ? all.getMax() / value : value / all.getMin();
-    return ratio >= MIN_SHADED_RATIO && metric.spec().direction() != Direction.NONE ? ratio : Double.NaN;
+  /// How to read the grids.
+  static String caption(Rivals rivals) {
+    return rivals.hasBaselines()
+        ? "Ratios are to the baseline; " + MARKS
+        : "Ratios are to the best compared value of each row, and a darker shade is worse; " + MARKS;
   }
 
-  /// Omits the points at which the metric does not apply, or repeats an earlier row.
-  private List<GridCard.Row> rows(Metric metric) {
+  /// Omits the points at which the metric does not apply, or repeats an earlier row. Adds the others to `data`.
+  private List<GridCard.Row> rows(Metric metric, Table data) {
     List<GridCard.Row> rows = new ArrayList<>();
     for (SortedMap<String, String> point : view.points()) {
-      List<GridCard.Entry> entries = view.designs().stream().map(design -> entry(metric, design, point)).toList();
-      boolean isEmpty = entries.stream().allMatch(entry -> Double.isNaN(entry.value()));
-      boolean isElsewhere = view.at(point).stream().anyMatch(each -> MissingValue.isElsewhere(metric, each));
+      List<Value> values = view.designs().stream().map(design -> value(metric, design, point)).toList();
+      boolean isEmpty = values.stream().noneMatch(Value::isPresent);
+      boolean isElsewhere = values.stream().anyMatch(value -> value.absence() == Absence.ELSEWHERE);
       boolean isOmitted = (isEmpty && isElsewhere) || ((isEmpty || !rows.isEmpty()) && addsNothing(metric, point));
-      if (!isOmitted && entries.stream().anyMatch(entry -> !entry.text().matches(NO_REASON + "|no (reads|writes)"))) {
+      if (!isOmitted && values.stream().map(Value::absence).anyMatch(each -> each == null || each.isUnexpected())) {
         boolean hasOneRate = !OfferedRate.suffix(view.summaries(), metric).isEmpty();
         String rate = hasOneRate ? "" : OfferedRate.suffix(view.at(point), metric);
-        rows.add(new GridCard.Row(view.label(point) + operation(metric, point) + rate, entries));
+        rows.add(new GridCard.Row(view.label(point) + operation(metric, point) + rate,
+            values.stream().map(value -> entry(value, values)).toList()));
+        values.forEach(value -> AnswerCards.addMedian(data, value));
       }
     }
     return rows;
+  }
+
+  private Value value(Metric metric, String design, SortedMap<String, String> point) {
+    return view.at(point).stream().filter(each -> each.design().equals(design)).findFirst()
+        .map(own -> Value.of(rivals, metric, own))
+        .orElse(Value.notRun(metric, view.label(point), design));
   }
 
   /// A store that is hardly written has the space of its ageing, and an fsync changes no count.
@@ -108,7 +101,7 @@ final class GridCards {
     return own.design().equals(other.design()) && other.estimate(metric).isPresent()
         && own.shown().durability().equals("SYNCED") && !other.shown().durability().equals("SYNCED")
         && own.shown().workload().spec().equals(other.shown().workload().spec())
-        && !PairVerdict.of(metric, own, other).isDecided();
+        && !Value.change(metric, other, own).isDecided();
   }
 
   /// What a latency is of, unless that is a read or an update.
@@ -122,25 +115,23 @@ final class GridCards {
         .map(latency -> OPERATIONS.get(latency.operation())).map(name -> ", " + name).orElse("");
   }
 
-  private GridCard.Entry entry(Metric metric, String design, SortedMap<String, String> point) {
-    String style = Svg.design(view.style(design));
-    Optional<CellSummary> own = view.at(point).stream().filter(each -> each.design().equals(design)).findFirst();
-    Optional<Estimate> estimate = own.flatMap(summary -> summary.estimate(metric));
-    if (own.isEmpty() || estimate.isEmpty()) {
-      return GridCard.Entry.missing(style, own.flatMap(each -> MissingValue.reason(metric, each)).orElse(NO_REASON));
-    }
-    double value = estimate.get().median();
-    Placing placing = rivals.placing(metric, own.get());
-    String text = Text.number(value) + (own.get().doubts(metric).isEmpty() ? "" : "*");
-    DoubleStream row = view.at(point).stream().filter(each -> isCompared(metric, each))
-        .flatMap(each -> each.estimate(metric).stream()).mapToDouble(Estimate::median);
-    String interval = Uncertainty.of(metric, own.get()).map(Uncertainty::text).orElse("");
-    return new GridCard.Entry(style, value, text, BarTable.remark(placing, false),
-        BarTable.tip((text + " " + interval).strip(), placing), placing.isLeading(),
-        isCompared(metric, own.get()) ? loss(metric, value, row) : Double.NaN);
+  private GridCard.Entry entry(Value value, List<Value> row) {
+    String style = Svg.design(view.style(value.design()));
+    return value.isPresent()
+        ? new GridCard.Entry(style, value.median(), value.number(), BarTable.remark(value), BarTable.tip(value),
+            value.isLeading(), loss(value, row))
+        : GridCard.Entry.missing(style, value.number());
   }
 
-  private boolean isCompared(Metric metric, CellSummary summary) {
-    return rivals.placing(metric, summary).kind() != Placing.Kind.NOT_COMPARED;
+  /// The shade follows the compared values alone, so a worse one is never lighter.
+  private static double loss(Value value, List<Value> row) {
+    if (value.isUncompared() || value.placing().kind() == Placing.Kind.NONE || value.isOfBaseline()) {
+      return Double.NaN;
+    }
+    DoubleSummaryStatistics all =
+        row.stream().filter(each -> each.isPresent() && !each.isUncompared()).mapToDouble(Value::median)
+            .summaryStatistics();
+    double ratio = value.metric().isMoreBetter() ? all.getMax() / value.median() : value.median() / all.getMin();
+    return ratio >= MIN_SHADED_RATIO ? ratio : Double.NaN;
   }
 }

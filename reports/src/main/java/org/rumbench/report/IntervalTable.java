@@ -2,7 +2,7 @@ package org.rumbench.report;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.AnswerTable;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
@@ -23,7 +23,7 @@ final class IntervalTable {
     if (metrics.isEmpty()) {
       return "";
     }
-    Stream<String> headings = metrics.stream().map(AnswerTable::column).map(each -> each.name() + ", " + each.unit());
+    Stream<String> headings = metrics.stream().map(ValueTable.Column::of).map(each -> each.name() + ", " + each.unit());
     String repeat = view.run().experiment().repeats() > 1 ? ", first complete repeat" : "";
     Table table = new Table(
         "Steady state, with 99 % confidence intervals" + repeat, Stream.concat(Stream.of("design"), headings).toList());

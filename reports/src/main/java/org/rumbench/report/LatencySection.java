@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
-import org.rumbench.analysis.answer.AnswerTable;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
@@ -93,7 +93,7 @@ final class LatencySection {
     Floor floor = view.run().floor();
     String warnings = Warnings.words(floor.warnings(phase).stream().map(Mark::kind).toList());
     OfferedRate.floor(floor, view.at(point), phase).ifPresent(open -> add(series, columns,
-        AnswerTable.FLOOR_NAME + (warnings.isEmpty() ? "" : ", " + warnings)
+        ValueTable.FLOOR_NAME + (warnings.isEmpty() ? "" : ", " + warnings)
               + at(open.answeredOperationsPerSecond()),
         View.FLOOR, new LatencyCurve(view.histograms(), List.of(open), operation, kind)));
     series.forEach(each -> legend.add(new Figures.Key(each.style(), each.name())));

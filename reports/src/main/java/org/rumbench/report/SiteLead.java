@@ -12,7 +12,6 @@ import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.StudyView;
-import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Text;
@@ -28,23 +27,21 @@ public final class SiteLead {
   private final String directory;
   private final RunRecord run;
   private final RunAnswer answer;
-  private final ValueTable table;
   /// The paragraphs and rows of the table as Markdown, in the form that [#texts] gives them.
   private final Set<String> exported;
 
-  private SiteLead(String directory, RunRecord run, RunAnswer answer, ValueTable table, String markdown) {
+  private SiteLead(String directory, RunRecord run, RunAnswer answer, String markdown) {
     this.directory = directory;
     this.run = run;
     this.answer = answer;
-    this.table = table;
     this.exported = children(ManualPage.parse(markdown)).flatMap(this::texts).collect(Collectors.toSet());
   }
 
   /// Empty if the points of the run are no workloads. `directory` is its place in the site.
   public static Optional<SiteLead> of(String directory, StoredRun run, List<StudyView> studies) {
     RunAnswer answer = WhatIf.answer(run.record(), studies);
-    return Optional.ofNullable(answer.byWorkload()).map(table -> new SiteLead(
-        directory, VariantCells.defaults(run.record()), answer, table, TableExport.MARKDOWN.of(run, studies)));
+    return Optional.of(answer).filter(each -> each.table().hasDesignsAcross()).map(each -> new SiteLead(
+        directory, VariantCells.defaults(run.record()), each, TableExport.MARKDOWN.of(run, studies)));
   }
 
   /// For the page at the root of the site; `reports` are the directories of the runs to link to.
@@ -55,7 +52,7 @@ public final class SiteLead {
     return "<section class=\"opening\">\n<p class=\"reports\"><b>Reports</b> " + links + "</p>\n"
         + Page.paragraph("question", run.experiment().question())
         + "<p class=\"note\"><b>" + source() + "</b> · " + Text.escape(new Subtitle(run).line()) + "</p>\n"
-        + AnswerSection.table(answer, table) + "</section>\n";
+        + AnswerSection.table(answer) + "</section>\n";
   }
 
   private String source() {
@@ -86,9 +83,10 @@ public final class SiteLead {
   /// The text of a paragraph, or the values of each row in a table's body, without the row's names.
   private Stream<String> texts(Node block) {
     if (block instanceof TableBlock) {
+      int columns = answer.table().columns().size();
       return children(block).skip(1).flatMap(SiteLead::children)
           .map(row -> children(row).map(ManualPage::text).toList())
-          .map(cells -> cells.subList(Math.max(0, cells.size() - table.columns().size()), cells.size()).toString());
+          .map(cells -> cells.subList(Math.max(0, cells.size() - columns), cells.size()).toString());
     }
     return block instanceof Paragraph ? Stream.of(ManualPage.text(block)) : Stream.empty();
   }

@@ -3,7 +3,6 @@ package org.rumbench.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,8 +11,9 @@ import org.rumbench.analysis.answer.RunFinding;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.answer.Unfinished;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
-import org.rumbench.analysis.answer.ValueTable.Group;
+import org.rumbench.analysis.answer.ValueTable.Column;
 import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.warning.Warning;
 import org.rumbench.analysis.whatif.WhatIf;
@@ -36,7 +36,7 @@ public enum TableExport {
 
   private record Captioned(String title, ValueTable table, String conditions) {
     String caption() {
-      return table.caption(TableFigure.MARK) + " " + conditions;
+      return table.legend(TableFigure.MARK) + " " + conditions;
     }
   }
 
@@ -44,11 +44,11 @@ public enum TableExport {
   public String of(StoredRun stored, List<StudyView> studies) {
     RunRecord run = VariantCells.defaults(stored.record());
     RunAnswer answer = WhatIf.answer(stored.record(), studies);
-    ValueTable first = Objects.requireNonNullElseGet(answer.byWorkload(), () -> ValueTable.of(answer.table()));
     String conditions = new Subtitle(run).sentences() + " " + conditions(stored.record(), answer);
-    List<Captioned> tables = new ArrayList<>(List.of(new Captioned(run.experiment().question(), first, conditions)));
+    List<Captioned> tables = new ArrayList<>();
+    tables.add(new Captioned(run.experiment().question(), answer.table(), conditions));
     TailSimulation.of(stored).filter(TailSimulation::hasTable).ifPresent(simulation -> tables.add(new Captioned(
-        simulation.heading(), ValueTable.of(simulation.table()), Warning.line(simulation.warnings()))));
+        simulation.heading(), simulation.table(), Warning.line(simulation.warnings()))));
     tables.removeIf(each -> each.table.values().findAny().isEmpty());
     if (tables.isEmpty()) {
       return "";
@@ -88,17 +88,21 @@ public enum TableExport {
   /// The headings and the rows. The title of a group precedes its first row, in a column of its own.
   private static List<List<String>> lines(ValueTable table, UnaryOperator<String> escape, UnaryOperator<String> mark) {
     List<List<String>> lines = new ArrayList<>();
-    lines.add(Stream.concat(Stream.of("", ""), table.columns().stream().map(escape)).toList());
-    for (Group group : table.groups()) {
-      String title = group.title();
-      for (Row row : group.rows()) {
-        lines.add(Stream.concat(Stream.of(title, row.name()).map(escape),
+    lines.add(Stream.concat(Stream.of("", ""), table.columns().stream().map(Column::text).map(escape)).toList());
+    for (List<Row> group : table.groups().values()) {
+      String title = group.getFirst().group();
+      for (Row row : group) {
+        lines.add(Stream.concat(Stream.of(title, name(table, row)).map(escape),
             row.fields().stream().map(field -> field.text(escape, mark))).toList());
         title = "";
       }
     }
-    boolean hasTitles = table.groups().stream().anyMatch(group -> !group.title().isEmpty());
+    boolean hasTitles = table.rows().stream().anyMatch(row -> !row.group().isEmpty());
     return hasTitles ? lines : lines.stream().map(line -> line.subList(1, line.size())).toList();
+  }
+
+  private static String name(ValueTable table, Row row) {
+    return row.label().isEmpty() ? row.name() : row.name() + ", " + table.labelTitle() + ": " + row.label();
   }
 
   /// Needs no package. The title of a group has a line of its own, so that the table fits a page's width.
@@ -129,11 +133,11 @@ public enum TableExport {
   private static String csv(Captioned captioned) {
     StringBuilder text = new StringBuilder();
     String conditions = (String.join(" ", captioned.table.notes()) + " " + captioned.conditions).strip();
-    for (Row row : captioned.table.groups().stream().flatMap(group -> group.rows().stream()).toList()) {
-      for (ValueTable.Value value : row.fields().stream().flatMap(field -> field.values().stream()).toList()) {
-        text.append(CsvText.line(Stream.of(captioned.title, value.metric().key(), value.metric().unit(), row.name(),
-            value.point(), value.design(), value.entry().value(), value.entry().placing().kind().words(),
-            value.entry().hasWarning(), text.isEmpty() ? conditions : "")));
+    for (Row row : captioned.table.rows()) {
+      for (Value value : row.fields().stream().flatMap(field -> field.values().stream()).toList()) {
+        text.append(CsvText.line(Stream.of(captioned.title, value.metric().key(), value.metric().unit(),
+            name(captioned.table, row), value.point(), value.design(), value.median(), value.verdict(),
+            value.hasWarning(), text.isEmpty() ? conditions : "")));
       }
     }
     return text.toString();

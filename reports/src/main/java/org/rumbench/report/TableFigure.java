@@ -2,18 +2,18 @@ package org.rumbench.report;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.answer.ValueTable.Field;
-import org.rumbench.analysis.answer.ValueTable.Group;
 import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 
-/// A [ValueTable] as HTML and as a drawing. Its groups stand side by side where there is room.
+/// A table with the designs across, as HTML and as a drawing. Its groups stand side by side where there is room.
 record TableFigure(ValueTable table) {
   /// The width of a slide.
   static final double SLIDE = 1280;
@@ -33,16 +33,28 @@ record TableFigure(ValueTable table) {
   /// Stands on both sides of a leading value, and cannot be part of a number.
   private static final String BOLD = "\t";
 
+  private record Group(String title, List<Row> rows) {}
+
+  private List<Group> groups() {
+    return table.groups().entrySet().stream().map(each -> new Group(each.getKey(), each.getValue())).toList();
+  }
+
+  /// The text of a field in parts, of which every second one is bold.
+  static List<String> parts(Field field, Function<Value, String> text) {
+    return List.of(field.text(value -> value.isLeading() ? BOLD + text.apply(value) + BOLD : text.apply(value))
+        .split(BOLD, -1));
+  }
+
   String html() {
     StringBuilder html = new StringBuilder("<div class=\"values\">\n");
-    for (Group group : table.groups()) {
+    for (Group group : groups()) {
       html.append("<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"%1$s\"><table><caption>%1$s"
           .formatted(Text.escape(group.title()))).append("</caption>\n<thead><tr><th scope=\"col\">workload");
-      table.columns().forEach(column -> html.append("<th scope=\"col\">").append(Text.escape(column)));
+      table.columns().forEach(column -> html.append("<th scope=\"col\">").append(Text.escape(column.name())));
       html.append("</thead>\n<tbody>\n");
       for (Row row : group.rows()) {
         html.append("<tr><th scope=\"row\">").append(Text.escape(row.name()));
-        row.fields().forEach(field -> html.append("<td title=\"").append(Text.escape(tip(field))).append("\">")
+        row.fields().forEach(field -> html.append("<td title=\"").append(Text.escape(BarTable.tip(field))).append("\">")
             .append(field.text(Text::escape, value -> "<b>" + value + "</b>")));
       }
       html.append("</tbody></table></div>\n");
@@ -53,18 +65,12 @@ record TableFigure(ValueTable table) {
   /// A row for each value, because a field of the table can hold two.
   Table data() {
     Table data = new Table(LABEL, List.of("workload", "design", "metric", "value", "verdict", "warning"));
-    for (Row row : table.groups().stream().flatMap(group -> group.rows().stream()).toList()) {
-      row.fields().stream().flatMap(field -> field.values().stream()).filter(ValueTable.Value::isPresent)
+    for (Row row : table.rows()) {
+      row.fields().stream().flatMap(field -> field.values().stream())
           .forEach(value -> data.row(row.name(), List.of(value.design(), value.metric().spec().heading(),
-              Text.number(value.entry().value()), value.entry().placing().kind().words(),
-              value.entry().hasWarning() ? "yes" : "")));
+              Text.number(value.median()), value.verdict(), value.hasWarning() ? "yes" : "")));
     }
     return data;
-  }
-
-  private static String tip(Field field) {
-    return field.values().stream().filter(ValueTable.Value::isPresent)
-        .map(value -> BarTable.tip(value.entry().text(), value.entry().placing())).collect(Collectors.joining("; "));
   }
 
   /// The table between a title and a caption, in the proportions 16:9 unless it needs more height.
@@ -81,7 +87,7 @@ record TableFigure(ValueTable table) {
   /// The table alone, whose rows fill `height` as far as they stay legible.
   Svg draw(double width, double height) {
     if (width < MIN_TWO_PANELS) {
-      return table.groups().stream().flatMap(group -> bands(group, width))
+      return groups().stream().flatMap(group -> bands(group, width))
           .reduce(new Svg(width, 0, LABEL), (upper, lower) -> upper.above(lower, PADDING));
     }
     List<List<Group>> panels = halves();
@@ -98,17 +104,15 @@ record TableFigure(ValueTable table) {
   /// A group in as many panels below each other as its columns need.
   private Stream<Svg> bands(Group group, double width) {
     double names = Math.min(0.6 * width, room(group.rows().stream().map(Row::name)));
-    double column = room(Stream.concat(table.columns().stream(), group.rows().stream()
-        .flatMap(row -> row.fields().stream()).map(field -> field.text(words -> words, value -> value))));
+    double column = room(Stream.concat(table.columns().stream().map(ValueTable.Column::name), group.rows().stream()
+        .flatMap(row -> row.fields().stream()).map(field -> field.text(Value::flagged))));
     int count = table.columns().size();
     int bands = Math.ceilDiv(count, Math.max(1, (int) ((width - names) / column)));
     return IntStream.range(0, bands).mapToObj(band -> {
-      int from = band * count / bands;
-      int to = (band + 1) * count / bands;
-      List<Row> rows = group.rows().stream().map(row -> new Row(row.name(), row.fields().subList(from, to))).toList();
-      ValueTable part = new ValueTable(table.columns().subList(from, to), List.of(new Group("", rows)), List.of());
+      ValueTable part = table.withColumns(band * count / bands, (band + 1) * count / bands);
+      List<Row> rows = part.rows().stream().filter(row -> row.group().equals(group.title())).toList();
       Svg title = AnswerSection.words(List.of(), List.of(group.title()), List.of(), width);
-      Svg panel = new TableFigure(part).panel(part.groups(), width, names, MIN_ROW);
+      Svg panel = new TableFigure(part).panel(List.of(new Group("", rows)), width, names, MIN_ROW);
       return band == 0 ? title.above(panel, 0) : panel;
     });
   }
@@ -119,7 +123,7 @@ record TableFigure(ValueTable table) {
 
   /// The most even split of the groups.
   private List<List<Group>> halves() {
-    List<Group> groups = table.groups();
+    List<Group> groups = groups();
     return IntStream.range(1, groups.size())
         .mapToObj(cut -> List.of(groups.subList(0, cut), groups.subList(cut, groups.size())))
         .min(Comparator.comparingInt(halves -> Math.max(lines(halves.getFirst()), lines(halves.getLast()))))
@@ -135,7 +139,7 @@ record TableFigure(ValueTable table) {
     double column = (width - names) / table.columns().size();
     double baseline = row / 2 + 4.5;
     for (int index = 0; index < table.columns().size(); index++) {
-      svg.label("value", names + (index + 0.5) * column, baseline, "middle", table.columns().get(index),
+      svg.label("value", names + (index + 0.5) * column, baseline, "middle", table.columns().get(index).name(),
           column - PADDING);
     }
     double top = row;
@@ -149,9 +153,8 @@ record TableFigure(ValueTable table) {
       for (Row each : group.rows()) {
         svg.label("name", PADDING, top + baseline, "start", each.name(), names - PADDING);
         for (int index = 0; index < each.fields().size(); index++) {
-          String text = each.fields().get(index).text(words -> words, value -> BOLD + value + BOLD);
-          svg.mixedLabel("plainvalue", names + (index + 0.5) * column, top + baseline,
-              List.of(text.split(BOLD, -1)), column - 2 * PADDING);
+          svg.mixedLabel("plainvalue", names + (index + 0.5) * column, top + baseline, "middle",
+              parts(each.fields().get(index), Value::flagged), column - 2 * PADDING);
         }
         top += row;
       }

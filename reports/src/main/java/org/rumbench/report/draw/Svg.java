@@ -138,12 +138,12 @@ public final class Svg {
   }
 
   /// Draws centred text within `room`, of whose `parts` every second one stands out.
-  public Svg mixedLabel(String style, double x, double y, List<String> parts, double room) {
+  public Svg mixedLabel(String style, double x, double y, String anchor, List<String> parts, double room) {
     double natural = Text.width(String.join("", parts)) * letters(style);
     double scale = Math.clamp(Math.floor(100 * room / natural) / 100, 0.01, 1);
     text.append("<text class=\"").append(style).append(scale < 1 ? "\" transform=\"scale(" + scale + " 1)" : "")
         .append("\" x=\"").append(Text.coordinate(x / scale)).append("\" y=\"").append(Text.coordinate(y))
-        .append("\" text-anchor=\"middle\">");
+        .append("\" text-anchor=\"").append(anchor).append("\">");
     for (int index = 0; index < parts.size(); index++) {
       String part = Text.escape(parts.get(index));
       text.append(index % 2 == 0 ? part : "<tspan class=\"leading\">" + part + "</tspan>");

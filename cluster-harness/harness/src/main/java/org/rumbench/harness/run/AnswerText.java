@@ -2,22 +2,21 @@ package org.rumbench.harness.run;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.AnswerTable;
-import org.rumbench.analysis.answer.AnswerTable.Column;
-import org.rumbench.analysis.answer.AnswerTable.Entry;
-import org.rumbench.analysis.answer.AnswerTable.Row;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.answer.ValueTable.Column;
+import org.rumbench.analysis.answer.ValueTable.Field;
+import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.verdict.Placing;
 
-/// The [AnswerTable] for the terminal.
+/// The [ValueTable] for the terminal.
 final class AnswerText {
   /// A longer table has one line for each row, even in the details.
   private static final int MAX_FULL_ROWS = 13;
@@ -31,19 +30,19 @@ final class AnswerText {
   private AnswerText() {}
 
   /// Values and ratios with their intervals.
-  static String full(AnswerTable table) {
+  static String full(ValueTable table) {
     String text = byPoint(table, false);
     return withCaption(text, (text.contains(" ~") ? Placing.LEGEND + " " : "") + table.caption());
   }
 
   /// One line for each design, without intervals.
-  static String brief(AnswerTable table) {
+  static String brief(ValueTable table) {
     String text = byPoint(table, true);
     return withCaption(text, String.join(" ", briefCaption(table, text)));
   }
 
   /// The same for a second table, without the legend that the first has.
-  static String briefAfter(AnswerTable first, AnswerTable table) {
+  static String briefAfter(ValueTable first, ValueTable table) {
     String text = byPoint(table, true);
     List<String> caption = new ArrayList<>(briefCaption(table, text));
     caption.removeAll(briefCaption(first, byPoint(first, true)));
@@ -52,30 +51,28 @@ final class AnswerText {
 
   /// Brackets mark the leading values. The title of a group has a line of its own, and widens no column.
   static String byWorkload(ValueTable table) {
-    List<List<String>> lines = new ArrayList<>(List.of(line("", table.columns().stream().map(name -> " " + name))));
-    for (ValueTable.Group group : table.groups()) {
-      group.rows().forEach(row -> lines.add(line(INDENT + row.name(), row.fields().stream()
-          .map(field -> field.text(words -> words, value -> "[" + value + "]"))
-          .map(text -> text.startsWith("[") ? text : " " + text))));
-    }
+    Stream<String> names = table.columns().stream().map(column -> " " + column.name());
+    List<List<String>> lines = new ArrayList<>(List.of(line("", names)));
+    table.rows().forEach(row -> lines.add(line(INDENT + row.name(), row.fields().stream()
+        .map(field -> field.text(words -> words, value -> "[" + value + "]"))
+        .map(text -> text.startsWith("[") ? text : " " + text))));
     List<String> text = new ArrayList<>(TextTable.render(lines, Integer.MAX_VALUE).lines().toList());
     int index = 1;
-    for (ValueTable.Group group : table.groups()) {
-      text.add(index, RunText.ascii(group.title()));
-      index += 1 + group.rows().size();
+    for (List<Row> group : table.groups().values()) {
+      text.add(index, RunText.ascii(group.getFirst().group()));
+      index += 1 + group.size();
     }
     return String.join("\n", text) + "\n";
   }
 
-  private static List<String> briefCaption(AnswerTable table, String text) {
-    List<Entry> entries = table.rows().stream().flatMap(row -> row.entries().stream()).toList();
+  private static List<String> briefCaption(ValueTable table, String text) {
     List<String> sentences = new ArrayList<>();
-    if (entries.stream().map(entry -> entry.placing().kind())
+    if (table.ranked().map(value -> value.placing().kind())
         .anyMatch(kind -> kind == Placing.Kind.WORSE || kind == Placing.Kind.BETTER)) {
       sentences.add(table.isOfBaselines() ? "Ratios are to the baseline." : "2x means twice as bad as the best.");
     }
     sentences.add(text.contains(" ~") ? Placing.LEGEND : "");
-    sentences.add(entries.stream().anyMatch(entry -> entry.estimate().count() > 1) ? "Values are medians." : "");
+    sentences.add(table.ranked().anyMatch(value -> value.estimate().count() > 1) ? "Values are medians." : "");
     sentences.add(table.remarks());
     sentences.add(table.rows().stream().anyMatch(row -> row.name().contains(BINDING)) ? Headlines.BINDING : "");
     return sentences.stream().filter(each -> !each.isEmpty()).toList();
@@ -86,15 +83,14 @@ final class AnswerText {
   }
 
   /// Brief points share one table, unless none of them has every column.
-  private static String byPoint(AnswerTable table, boolean isBrief) {
-    Collection<List<Row>> points = table.rows().stream()
-        .collect(Collectors.groupingBy(Row::point, LinkedHashMap::new, Collectors.toList())).values();
+  private static String byPoint(ValueTable table, boolean isBrief) {
+    Collection<List<Row>> points = table.groups().values();
     List<Integer> indexes = indexes(table, table.rows());
     if (isBrief && points.size() > 1 && points.stream().anyMatch(rows -> indexes(table, rows).equals(indexes))) {
       List<List<String>> lines = new ArrayList<>();
       addHeadings(lines, table, indexes, true);
       for (List<Row> rows : points) {
-        add(lines, RunText.wrap(rows.getFirst().point(), POINT_WIDTH).lines().toList(),
+        add(lines, RunText.wrap(rows.getFirst().group(), POINT_WIDTH).lines().toList(),
             withLabel(table, "", indexes.stream().map(_ -> List.of())));
         rows.forEach(row -> addRow(lines, table, table.rows(), row, INDENT, true));
       }
@@ -105,37 +101,37 @@ final class AnswerText {
   }
 
   /// The rows of one point, in the columns that have a value there.
-  private static String byDesign(AnswerTable table, List<Row> rows, boolean isBrief) {
+  private static String byDesign(ValueTable table, List<Row> rows, boolean isBrief) {
     List<Integer> indexes = indexes(table, rows);
     List<List<String>> lines = new ArrayList<>();
     addHeadings(lines, table, indexes, isBrief);
     rows.forEach(row -> addRow(lines, table, rows, row, "", isBrief));
-    return indexes.isEmpty() ? "" : RunText.wrap(rows.getFirst().point()) + render(lines);
+    return indexes.isEmpty() ? "" : RunText.wrap(RunText.ascii(rows.getFirst().group())) + render(lines);
   }
 
-  private static List<Integer> indexes(AnswerTable table, List<Row> rows) {
+  private static List<Integer> indexes(ValueTable table, List<Row> rows) {
     return IntStream.range(0, table.columns().size())
-        .filter(index -> rows.stream().anyMatch(row -> !Double.isNaN(row.entries().get(index).value())))
+        .filter(index -> rows.stream().anyMatch(row -> !row.fields().get(index).isEmpty()))
         .boxed().toList();
   }
 
-  private static void addHeadings(List<List<String>> lines, AnswerTable table, List<Integer> indexes, boolean isBrief) {
+  private static void addHeadings(List<List<String>> lines, ValueTable table, List<Integer> indexes, boolean isBrief) {
     add(lines, List.of(), withLabel(table, table.labelTitle(),
-        indexes.stream().map(table.columns()::get).map(column -> heading(column, isBrief))));
+        indexes.stream().map(index -> heading(table, index, isBrief))));
   }
 
   /// `rows` are those that share its columns.
   private static void addRow(
-      List<List<String>> lines, AnswerTable table, List<Row> rows, Row row, String indent, boolean isBrief) {
+      List<List<String>> lines, ValueTable table, List<Row> rows, Row row, String indent, boolean isBrief) {
     String name = isBrief ? row.name().replace(BINDING, "") : row.name();
     List<String> nameLines =
         Stream.of(name.split(" (?=\\(Java binding)|, (?=latency at )", -1)).map(line -> indent + line).toList();
     add(lines, nameLines, withLabel(table, row.label(), indexes(table, rows).stream().map(index -> isBrief
         ? List.of(aligned(rows, row, index, table.isOfBaselines()))
-        : lines(row.entries().get(index), table.rows().size() > MAX_FULL_ROWS))));
+        : lines(row.fields().get(index), table.hasDesignsAcross() || table.rows().size() > MAX_FULL_ROWS))));
   }
 
-  private static Stream<List<String>> withLabel(AnswerTable table, String label, Stream<List<String>> values) {
+  private static Stream<List<String>> withLabel(ValueTable table, String label, Stream<List<String>> values) {
     List<List<String>> all = new ArrayList<>(values.toList());
     if (!table.labelTitle().isEmpty()) {
       all.add(Math.min(1, all.size()), List.of(label));
@@ -143,32 +139,39 @@ final class AnswerText {
     return all.stream();
   }
 
-  private static List<String> heading(Column column, boolean isBrief) {
+  private static List<String> heading(ValueTable table, int index, boolean isBrief) {
+    Column column = table.columns().get(index);
     if (!isBrief) {
       return (RunText.wrap(column.name(), HEADING_WIDTH) + column.unit()).lines().toList();
     }
-    if (column.metric().family() == MetricFamily.GET_READS || column.metric().equals(Metric.SCAN_FILE_READS)) {
+    Metric metric = table.metrics().get(index);
+    if (metric.family() == MetricFamily.GET_READS || metric.equals(Metric.SCAN_FILE_READS)) {
       return RunText.wrap(column.unit(), BRIEF_HEADING_WIDTH).lines().toList();
     }
-    boolean needsNoUnit = Headlines.impliesUnit(column.metric()) && !column.unit().equals(AnswerTable.MEAN_AND_PEAK);
+    boolean needsNoUnit = Headlines.impliesUnit(metric) && !column.unit().equals(ValueTable.MEAN_AND_PEAK);
     return (RunText.wrap(column.name(), BRIEF_HEADING_WIDTH) + (needsNoUnit ? "" : column.unit())).lines().toList();
   }
 
-  private static List<String> lines(Entry entry, boolean isOneLine) {
-    return isOneLine
-        ? List.of((entry.number() + " " + entry.placing().brief()).strip())
-        : Stream.concat(Stream.of(entry.text()), entry.placing().lines().stream()).toList();
+  private static List<String> lines(Field field, boolean isOneLine) {
+    return isOneLine || field.isEmpty()
+        ? List.of(field.text(value -> (value.number() + " " + value.placing().brief()).strip()))
+        : Stream.concat(Stream.of(field.withInterval()), field.first().placing().lines().stream()).toList();
   }
 
   /// A value and its verdict, which begins at the same place in all rows.
   private static String aligned(List<Row> rows, Row row, int index, boolean isOfBaselines) {
-    Entry entry = row.entries().get(index);
-    Placing placing = entry.placing();
+    Field field = row.fields().get(index);
+    if (field.isEmpty()) {
+      return field.text(Value::number);
+    }
+    Placing placing = field.first().placing();
     boolean needsNoWord = !isOfBaselines && placing.kind() == Placing.Kind.WORSE && placing.hasRatio();
     String brief = needsNoWord ? placing.ratioText() : placing.brief();
     String verdict = placing.kind() == Placing.Kind.NO_DIFFERENCE ? "~" : brief;
-    int width = rows.stream().mapToInt(each -> each.entries().get(index).number().length()).max().orElseThrow();
-    return (entry.number() + " ".repeat(width - entry.number().length() + 1) + verdict).strip();
+    int width = rows.stream().map(each -> each.fields().get(index)).filter(each -> !each.isEmpty())
+        .mapToInt(each -> each.text(Value::number).length()).max().orElseThrow();
+    String number = field.text(Value::number);
+    return (number + " ".repeat(width - number.length() + 1) + verdict).strip();
   }
 
   /// Adds a row whose name and values may each take several lines.

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.AnswerTable;
 import org.rumbench.analysis.answer.NextStep;
 import org.rumbench.analysis.answer.PairedFinding;
 import org.rumbench.analysis.answer.RunAnswer;
@@ -81,14 +80,14 @@ public final class RunText {
       parts.add(wrapEach(Stream.of(Warning.line(answer.warnings()))));
     }
     StudyView answering = answer.study();
-    if (answering != null && answer.table().columns().isEmpty()) {
+    if (answering != null && answer.table().isEmpty()) {
       answering.blocks().stream().filter(block -> !(block instanceof StudyView.Note)).map(RunText::block)
           .filter(text -> !text.isEmpty()).findFirst().ifPresent(parts::add);
     }
     studies.stream().filter(study -> study.isLead() && !study.equals(answering))
         .forEach(study -> parts.add(wrap(study.finding())));
     parts.add(WhatIfText.firstScreen(run.record()));
-    if (isSummary && answer.byWorkload() != null) {
+    if (isSummary && answer.table().hasDesignsAcross()) {
       parts.add(wrapEach(Warning.lines(answer.warnings()).stream()));
     } else if (isSummary) {
       RunRecord record = VariantCells.defaults(run.record());
@@ -102,7 +101,7 @@ public final class RunText {
   }
 
   /// Adds the simulated answer of a quickstart to the `measured` one.
-  private static String withSimulation(AnsweredRun run, String measured, Function<AnswerTable, String> table) {
+  private static String withSimulation(AnsweredRun run, String measured, Function<ValueTable, String> table) {
     TailSimulation simulation = run.simulation().orElse(null);
     if (simulation == null) {
       return measured;
@@ -122,16 +121,14 @@ public final class RunText {
   }
 
   private static List<String> answer(RunRecord run, RunAnswer answer, boolean isBrief) {
-    ValueTable byWorkload = answer.byWorkload();
-    if (byWorkload != null) {
-      return List.of(wrapEach(answer.sentences().stream()),
-          AnswerText.byWorkload(byWorkload),
-          wrapEach(Stream.of((byWorkload.caption("[ ]") + " " + answer.details()).strip())),
-          isBrief ? "" : AnswerText.full(answer.table()));
+    ValueTable table = answer.table();
+    String lead = wrapEach(answer.sentences().stream()) + WhatIfText.advisedLines(run);
+    if (isBrief && table.hasDesignsAcross()) {
+      String caption = (table.legend("[ ]") + " " + answer.details()).strip();
+      return List.of(lead, AnswerText.byWorkload(table), wrapEach(Stream.of(caption)));
     }
     return List.of(
-        wrapEach(answer.sentences().stream()) + WhatIfText.advisedLines(run) + wrapEach(answer.details().lines()),
-        isBrief ? AnswerText.brief(answer.table()) : AnswerText.full(answer.table()));
+        lead + wrapEach(answer.details().lines()), isBrief ? AnswerText.brief(table) : AnswerText.full(table));
   }
 
   /// The next step in two lines, if there is one. `duration` plans it, and may return an empty text.

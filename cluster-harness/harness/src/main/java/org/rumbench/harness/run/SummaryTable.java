@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.AnswerTable;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.FileReads;
 import org.rumbench.analysis.metric.Headlines;
@@ -73,7 +73,7 @@ public final class SummaryTable {
   private static final List<String> PHASE_HEADER =
       List.of("op/s", "read p50", "read p99", "read p99.9", "read max", "update p50", "update p99", "update p99.9",
           "update max");
-  private static final String FLOOR = AnswerTable.FLOOR_NAME;
+  private static final String FLOOR = ValueTable.FLOOR_NAME;
 
   private final RunRecord run;
   private final List<CellSummary> summaries;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.AnswerTable;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.whatif.Ranking;
@@ -88,7 +88,7 @@ final class WhatIfText {
   }
 
   private static List<String> heading(Metric metric) {
-    AnswerTable.Column column = AnswerTable.column(metric);
+    ValueTable.Column column = ValueTable.Column.of(metric);
     return RunText.wrap(column.name().replace("amplification", "amp") + " " + column.unit().replace("×", ""),
         HEADING_WIDTH).lines().toList();
   }

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.AnswerTable;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
@@ -162,7 +162,7 @@ final class LadderView {
     boolean isDisturbed = phases.values().stream().flatMap(name -> floor.warnings(name).stream())
         .anyMatch(mark -> mark.kind() == MarkKind.DISTURBED);
     if (!noop.isEmpty()) {
-      lines.add(new StudyView.Line(AnswerTable.FLOOR_NAME + (isDisturbed ? ", disturbed" : ""), "floor", noop));
+      lines.add(new StudyView.Line(ValueTable.FLOOR_NAME + (isDisturbed ? ", disturbed" : ""), "floor", noop));
     }
     Ladder ladder = ladders(point.getFirst()).findFirst().orElseThrow();
     if (ladder.percentile() == chart.percentile && lines.stream().anyMatch(line -> !line.points().isEmpty())) {

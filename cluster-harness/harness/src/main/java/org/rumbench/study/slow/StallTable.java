@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.analysis.answer.AnswerTable;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.harness.plan.sizing.Turns;
 import org.rumbench.result.Cell;
@@ -53,7 +53,7 @@ final class StallTable {
     // Only in turns does the floor share the time of the designs.
     Objects.requireNonNullElse(floor.phases(), List.<Phase>of()).stream()
         .filter(phase -> phase.turns() != null)
-        .forEach(phase -> addTrack(AnswerTable.FLOOR_NAME, 1, phase, null));
+        .forEach(phase -> addTrack(ValueTable.FLOOR_NAME, 1, phase, null));
   }
 
   private void addTrack(String name, int repeat, Phase phase, @Nullable Cell cell) {

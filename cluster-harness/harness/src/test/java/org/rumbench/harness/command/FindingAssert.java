@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.AnswerTable;
-import org.rumbench.analysis.answer.AnswerTable.Entry;
 import org.rumbench.analysis.answer.Finding;
 import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.answer.Value;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.verdict.CurveTrend;
@@ -16,9 +16,9 @@ import org.rumbench.analysis.verdict.Placing;
 
 /// Holds the fields of an answer's findings against the entries of its table.
 final class FindingAssert {
-  private final AnswerTable table;
+  private final ValueTable table;
 
-  private FindingAssert(AnswerTable table) {
+  private FindingAssert(ValueTable table) {
     this.table = table;
   }
 
@@ -33,10 +33,10 @@ final class FindingAssert {
       case Finding.AgainstBaseline against -> assertThat(against.pairs()).containsExactlyInAnyOrderElementsOf(
           verdicts(against.metric()).filter(PairVerdict::isDecided).toList());
       case Finding.Alone alone -> assertThat(entries(alone.metric())).allMatch(entry -> entry.verdicts().isEmpty())
-          .map(Entry::value).containsAll(alone.values().stream().map(each -> each.median(alone.metric())).toList());
+          .map(Value::median).containsAll(alone.values().stream().map(each -> each.median(alone.metric())).toList());
       case Finding.Undecided undecided -> check(undecided);
       case Finding.Trend trend -> trend.changes().forEach(this::check);
-      case Finding.Stale stale -> assertThat(entries(Metric.STALE_READS)).map(Entry::value).containsAll(
+      case Finding.Stale stale -> assertThat(entries(Metric.STALE_READS)).map(Value::median).containsAll(
           stale.points().stream().flatMap(List::stream).map(each -> each.median(Metric.STALE_READS)).toList());
       case Finding.CostOfFreshReads cost -> cost.points().forEach(pairs -> assertThat(pairs).allMatch(pair ->
           pair.isWorse() && pair.subject().median(Metric.STALE_READS) == 0));
@@ -45,13 +45,13 @@ final class FindingAssert {
   }
 
   private void check(Metric metric, Finding.Lead lead) {
-    List<Entry> entries = entries(metric).filter(entry -> entry.verdicts().stream()
+    List<Value> entries = entries(metric).filter(entry -> entry.verdicts().stream()
         .anyMatch(pair -> lead.values().contains(pair.subject()))).toList();
     if (lead.designs().isEmpty()) {
       assertThat(entries).noneMatch(entry -> entry.placing().kind() == Placing.Kind.WORSE);
       return;
     }
-    for (Entry entry : entries) {
+    for (Value entry : entries) {
       String design = entry.verdicts().getFirst().subject().design();
       Placing.Kind kind = entry.placing().kind();
       assertThat(kind != Placing.Kind.NOT_COMPARED || lead.uncompared().contains(design)).as(design).isTrue();
@@ -64,7 +64,7 @@ final class FindingAssert {
     assertThat(entries).isNotEmpty();
     if (lead.widest() != null) {
       assertThat(Math.max(lead.widest().ratio(), 1 / lead.widest().ratio())).isEqualTo(entries.stream()
-          .map(Entry::placing).filter(each -> each.kind() == Placing.Kind.WORSE && each.hasRatio())
+          .map(Value::placing).filter(each -> each.kind() == Placing.Kind.WORSE && each.hasRatio())
           .mapToDouble(Placing::factor).max().orElseThrow());
     }
   }
@@ -77,7 +77,7 @@ final class FindingAssert {
     }
     for (PairVerdict pair : finding.pairs()) {
       Metric metric = pair.metric();
-      assertThat(entries(metric)).map(Entry::value)
+      assertThat(entries(metric)).map(Value::median)
           .contains(pair.subject().median(metric), pair.reference().median(metric));
       assertThat(pair.isDecided()).as(pair.name()).isFalse();
     }
@@ -87,7 +87,7 @@ final class FindingAssert {
     Metric metric = change.metric();
     for (CurveTrend curve : change.curves()) {
       List<Double> values = curve.points().stream().map((CellSummary each) -> each.median(metric)).toList();
-      assertThat(entries(metric)).map(Entry::value).containsAll(values);
+      assertThat(entries(metric)).map(Value::median).containsAll(values);
       int lowest = curve.points().indexOf(curve.lowest());
       int highest = curve.points().indexOf(curve.highest());
       assertThat(switch (change.course()) {
@@ -104,9 +104,8 @@ final class FindingAssert {
     return entries(metric).flatMap(entry -> entry.verdicts().stream());
   }
 
-  private Stream<Entry> entries(Metric metric) {
-    int index = table.columns().stream().map(AnswerTable.Column::metric).toList().indexOf(metric);
-    assertThat(index).as("the column of %s", metric.key()).isNotNegative();
-    return table.rows().stream().map(row -> row.entries().get(index));
+  private Stream<Value> entries(Metric metric) {
+    assertThat(table.metrics()).contains(metric);
+    return table.ranked().filter(value -> value.metric().equals(metric));
   }
 }

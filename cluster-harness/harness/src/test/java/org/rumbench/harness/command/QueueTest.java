@@ -19,6 +19,7 @@ import org.rumbench.analysis.answer.NextStep;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.warning.Absence;
 import org.rumbench.analysis.warning.MissingValue;
 import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.PlannedCell;
@@ -76,7 +77,7 @@ class QueueTest {
         .replace("phases: []", "  max: {inFlight: 1, seconds: 120, operations: 100000}\nphases: [max]"));
 
     assertThat(RunAnswer.of(run, List.of()).details()).contains("fit in the cache");
-    assertThat(MissingValue.reason(Metric.SCAN_P50, CellSummary.of(run).getFirst())).hasValue("few samples");
+    assertThat(MissingValue.reason(Metric.SCAN_P50, CellSummary.of(run).getFirst())).isEqualTo(Absence.FEW_SAMPLES);
     assertThat(RunAnswer.of(run, List.of()).warnings()).anyMatch(each -> each.detail().endsWith("needs 20 scans."));
   }
 

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.analysis.answer.AnswerTable;
 import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.compare.FigureChange;
 import org.rumbench.analysis.compare.RunComparison;
 import org.rumbench.analysis.metric.Metric;
@@ -65,7 +65,7 @@ class ScanAnswerTest {
         .startsWith("Going from maxscanlength 20 to 1,000 raises reads per scan");
     assertThat(answer.metrics()).contains(Metric.SCAN_FILE_READS);
     assertThat(answer.details()).containsOnlyOnce(NO_SCAN);
-    assertThat(answer.table().rows()).extracting(AnswerTable.Row::design).doesNotContain("bitcask");
+    assertThat(answer.table().rows()).extracting(ValueTable.Row::design).doesNotContain("bitcask");
     assertThat(RunComparison.of(run.record(), run.record()).changes()).extracting(FigureChange::metric)
         .contains(Metric.SCAN_FILE_READS);
   }
@@ -111,7 +111,7 @@ class ScanAnswerTest {
 
     assertThat(RunText.firstScreen(AnsweredRun.of(run))).containsPattern("YCSB E \\(scans\\) +\\S+ +cannot run");
     assertThat(answer(run).details()).contains("No result for bitcask with YCSB E: ");
-    assertThat(answer(run).table().rows()).extracting(AnswerTable.Row::design)
+    assertThat(answer(run).table().rows()).extracting(ValueTable.Row::design)
         .containsExactly("leveled", "bitcask", "leveled");
   }
 
@@ -178,6 +178,6 @@ class ScanAnswerTest {
   }
 
   private static List<Metric> columns(StoredRun run) {
-    return answer(run).table().columns().stream().map(AnswerTable.Column::metric).toList();
+    return answer(run).table().metrics();
   }
 }

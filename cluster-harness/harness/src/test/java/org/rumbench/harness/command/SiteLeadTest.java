@@ -1,6 +1,5 @@
 package org.rumbench.harness.command;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.rumbench.harness.command.SiteLinks.matches;
 import static org.rumbench.runtime.Texts.inOrder;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.harness.machine.Home;
@@ -54,8 +54,8 @@ final class SiteLeadTest {
   void theReportsTheSourceAndEveryValuePrecedeTheText() {
     String index = index("");
     boolean isSimulated = run.record().cells().stream().anyMatch(Cell::isSimulated);
-    ValueTable table = requireNonNull(WhatIf.answer(run.record(), studies).byWorkload());
-    List<String> values = table.values().map(ValueTable.Value::text).toList();
+    ValueTable table = WhatIf.answer(run.record(), studies).table();
+    List<String> values = table.values().map(Value::flagged).toList();
 
     assertThat(matches("href=\"./([^\"]+)/report.html", index)).containsExactly(SUITE, "skew");
     assertThat(index).containsPattern(inOrder(

@@ -1,6 +1,5 @@
 package org.rumbench.harness.command;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.rumbench.harness.command.SiteLinks.matches;
 
@@ -62,7 +61,8 @@ class WorkloadTableTest {
     StoredRun run = load(SUITE);
 
     assertThat(ReportPage.render(run, Studies.views(run)))
-        .contains("No latency phase ran for A, synced and YCSB F.").doesNotContain("No reads of scans");
+        .contains("read latency p99 for A, synced and YCSB F (no latency phase)")
+        .doesNotContain("No reads of scans");
   }
 
   @Test
@@ -91,7 +91,7 @@ class WorkloadTableTest {
   @Test
   void theDataTableHasARowForEachValue() throws IOException {
     StoredRun run = load(SUITE);
-    ValueTable table = requireNonNull(WhatIf.answer(run.record(), Studies.views(run)).byWorkload());
+    ValueTable table = WhatIf.answer(run.record(), Studies.views(run)).table();
     String page = ReportPage.render(run, Studies.views(run));
     String answer = page.substring(page.indexOf("id=\"answer\""), page.indexOf("</section>"));
     List<String> rows = matches("(?s)<details class=\"data\" data-name=\"table\">(.*?)</details>", answer).stream()

@@ -103,6 +103,7 @@ class PlanFactsTest {
 
   private static List<Object> answer(RunRecord run) {
     RunAnswer answer = RunAnswer.of(run, List.of());
-    return List.of(answer.sentence(), answer.details(), answer.warnings(), answer.table());
+    return List.of(answer.sentence(), answer.details(), answer.warnings(), answer.table().rows(),
+        answer.table().notes());
   }
 }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.rumbench.analysis.answer.AnswerTable;
 import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.harness.machine.Home;
@@ -94,9 +94,9 @@ class PreparedAmplificationTest {
 
     assertThat(run.cells()).anyMatch(AgedStore::isPrepared);
     assertThat(answer.sentence()).doesNotContainIgnoringCase("write");
-    assertThat(answer.table().columns()).map(AnswerTable.Column::metric)
+    assertThat(answer.table().metrics())
         .isNotEmpty().doesNotContain(Metric.ENGINE_WRITE);
-    assertThat(answer.table().rows()).map(AnswerTable.Row::fullName).containsExactly("leveled", "bitcask");
+    assertThat(answer.table().rows()).map(ValueTable.Row::fullName).containsExactly("leveled", "bitcask");
   }
 
   private static String generated(SplittableRandom random) {
@@ -137,10 +137,10 @@ class PreparedAmplificationTest {
   }
 
   private static Estimate shown(RunRecord run, String design, Metric metric) {
-    AnswerTable table = RunAnswer.of(run, List.of()).table();
-    int column = table.columns().stream().map(AnswerTable.Column::metric).toList().indexOf(metric);
+    ValueTable table = RunAnswer.of(run, List.of()).table();
+    int column = table.metrics().indexOf(metric);
     return table.rows().stream().filter(row -> row.design().equals(design))
-        .findFirst().orElseThrow().entries().get(column).estimate();
+        .findFirst().orElseThrow().fields().get(column).first().estimate();
   }
 
   private boolean isPrepared(String workload) throws IOException {

@@ -24,6 +24,7 @@ import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.verdict.PairVerdict;
+import org.rumbench.analysis.warning.Absence;
 import org.rumbench.analysis.warning.MissingValue;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.CommonRate;
@@ -161,9 +162,9 @@ class TailLatencyTest {
       assertThat(chart.xTicks().keySet()).allMatch(tick -> tick % 500 == 0);
     });
     assertThat(answer.details()).contains("reads, by default, lost the most time", "scale model");
-    assertThat(answer.table().columns()).map(column -> column.metric().key())
+    assertThat(answer.table().metrics()).map(Metric::key)
         .startsWith("ladder.disk-load", "ladder.disk-load-space", "read-p99");
-    assertThat(answer.table().rows().getFirst().entries().getFirst().estimate().hasEnds()).isTrue();
+    assertThat(answer.table().rows().getFirst().fields().getFirst().first().estimate().hasEnds()).isTrue();
     assertThat(RunText.firstScreen(AnsweredRun.of(run)))
         .containsPattern("limited by(?s).*\nbitcask .* (bandwidth|IOPS) ");
     assertThat(run.directory().resolve("report.html")).content()
@@ -180,7 +181,7 @@ class TailLatencyTest {
     assertThat(answer(run).sentence()).containsPattern("at least [0-9,]+\\*? op/s \\(limited by CPU\\) for leveled");
     assertThat(answer(run).table().rows()).hasSize(2).allSatisfy(row -> {
       assertThat(row.label()).isEqualTo("CPU");
-      assertThat(row.entries().getFirst().verdicts()).isNotEmpty().noneMatch(PairVerdict::isCompared);
+      assertThat(row.fields().getFirst().first().verdicts()).isNotEmpty().noneMatch(PairVerdict::isCompared);
     });
   }
 
@@ -258,7 +259,8 @@ class TailLatencyTest {
 
     assertThat(answer(run).table().rows().getLast().label()).matches("backlog grows at [0-9,]+ op/s");
     assertThat(answer(run).sentence()).containsPattern("none \\(backlog grows at [0-9,]+ op/s\\) for leveled");
-    assertThat(MissingValue.reason(Metric.READ_P99, CellSummary.of(run.record()).getLast())).hasValue("backlog grows");
+    assertThat(MissingValue.reason(Metric.READ_P99, CellSummary.of(run.record()).getLast()))
+        .isEqualTo(Absence.BACKLOG_GROWS);
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.warning.Absence;
 import org.rumbench.analysis.warning.MissingValue;
 import org.rumbench.harness.plan.sizing.DirectReads;
 import org.rumbench.result.Cell;
@@ -53,7 +54,7 @@ final class ExternalScansTest {
       assertThat(Metric.SCAN_FILE_BYTES.of(rocksdb)).isEmpty();
     }
     assertThat(Metric.SCAN_FILE_READS.of(summaries.getLast().shown())).isEmpty();
-    assertThat(MissingValue.reason(Metric.SCAN_FILE_READS, summaries.getLast())).hasValue("not counted");
+    assertThat(MissingValue.reason(Metric.SCAN_FILE_READS, summaries.getLast())).isEqualTo(Absence.NOT_COUNTED);
     assertThat(run.view().finding()).contains("sqlite counted no such reads").doesNotContain("rocksdb");
   }
 }

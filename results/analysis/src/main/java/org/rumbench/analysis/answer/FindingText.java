@@ -241,7 +241,7 @@ final class FindingText {
 
   static String unit(Metric metric) {
     boolean isOfFileReads = metric.family() == MetricFamily.GET_READS || metric.equals(Metric.SCAN_FILE_READS);
-    String unit = isOfFileReads ? AnswerTable.column(metric).unit() : metric.unit();
+    String unit = isOfFileReads ? ValueTable.Column.of(metric).unit() : metric.unit();
     return unit.matches("×?") ? "" : " " + unit;
   }
 

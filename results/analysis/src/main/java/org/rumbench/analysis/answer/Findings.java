@@ -35,13 +35,13 @@ final class Findings {
 
   /// The columns that may follow the metrics which an experiment names. It was not set up for them, so they must have
   /// a topic and no warning.
-  static List<Metric> others(List<Metric> named, AnswerTable table, Rivals rivals) {
+  static List<Metric> others(List<Metric> named, ValueTable table, Rivals rivals) {
     return table.metrics().stream().filter(metric -> named.isEmpty() || (Topic.of(metric) != Topic.OTHER
         && rivals.measured(metric).stream().allMatch(each -> each.doubts(metric).isEmpty()))).toList();
   }
 
   /// The metrics without a decided pair share one finding. It stands last, unless one of them was asked for.
-  static List<Finding> of(RunRecord run, Rivals rivals, List<Metric> asked, AnswerTable table) {
+  static List<Finding> of(RunRecord run, Rivals rivals, List<Metric> asked, ValueTable table) {
     List<Metric> metrics = inOrder(run, asked, others(asked, table, rivals));
     List<Finding> findings = new ArrayList<>();
     boolean explainsTails = UndecidedTails.sentence(run, table).isPresent();
@@ -62,7 +62,7 @@ final class Findings {
         best(metric, new Leads(metric, rivals).over(values, false)).ifPresent(findings::add);
       }
     }
-    if (!undecided.isEmpty() || (findings.isEmpty() && !table.columns().isEmpty())) {
+    if (!undecided.isEmpty() || (findings.isEmpty() && !table.isEmpty())) {
       findings.add(Math.min(place, findings.size()), new Undecided(null, rivals.hasBaselines(), undecided));
     }
     return findings.stream().limit(Finding.MAX).toList();

@@ -85,12 +85,12 @@ public record NextStep(String purpose, String command, String experiment, Map<St
   /// @param isWhole whether none of its pairs is decided
   private record Undecided(String noun, Remedy remedy, boolean isWhole) {}
 
-  private static List<Undecided> undecided(RunRecord run, AnswerTable table) {
+  private static List<Undecided> undecided(RunRecord run, ValueTable table) {
     List<Undecided> all = new ArrayList<>();
     for (Metric metric : table.metrics()) {
       List<Remedy> remedies = table.undecidedPairs().filter(pair -> pair.metric().equals(metric))
           .filter(RunWarnings::needsMoreData).map(new Remedies(run)::narrower).toList();
-      boolean isWhole = table.entries().flatMap(entry -> entry.verdicts().stream())
+      boolean isWhole = table.ranked().flatMap(value -> value.verdicts().stream())
           .noneMatch(pair -> pair.metric().equals(metric) && pair.isDecided());
       if (!remedies.isEmpty()) {
         all.add(new Undecided(Headlines.noun(metric), Remedy.merged(remedies), isWhole));

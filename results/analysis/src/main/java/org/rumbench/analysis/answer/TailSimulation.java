@@ -24,7 +24,7 @@ import org.rumbench.result.StoredRun;
 /// @param sentences its findings, after what is missing from it
 /// @param table     without columns if no design finished
 public record TailSimulation(
-    State state, String heading, List<String> sentences, AnswerTable table, List<Warning> warnings) {
+    State state, String heading, List<String> sentences, ValueTable table, List<Warning> warnings) {
   /// The heading of the first answer, if the second has a table.
   public static final String MEASURED = "Measured on this machine";
   /// What is said of a simulation that has not started, or was killed.
@@ -52,14 +52,16 @@ public record TailSimulation(
     String waiting = Unfinished.of(measured.record()).isPresent() ? " It runs once the measurement is finished." : "";
     try {
       return Optional.of(measured.simulation().map(simulated -> of(measured.record(), simulated.record()))
-          .orElseGet(() -> without(State.RESUMABLE, NO_RESULT + waiting)));
+          .orElseGet(() -> without(measured, State.RESUMABLE, NO_RESULT + waiting)));
     } catch (IOException e) {
-      return Optional.of(without(State.FAILED, "The simulation of the tails cannot be read: " + e.getMessage()));
+      return Optional.of(
+          without(measured, State.FAILED, "The simulation of the tails cannot be read: " + e.getMessage()));
     }
   }
 
-  private static TailSimulation without(State state, String sentence) {
-    return new TailSimulation(state, "", List.of(sentence), AnswerTable.NONE, List.of());
+  private static TailSimulation without(StoredRun measured, State state, String sentence) {
+    ValueTable none = ValueTable.empty(new Rivals(measured.record(), Rivals.Kind.NONE));
+    return new TailSimulation(state, "", List.of(sentence), none, List.of());
   }
 
   private static TailSimulation of(RunRecord measured, RunRecord simulated) {
@@ -70,20 +72,19 @@ public record TailSimulation(
     unfinished.flatMap(Unfinished::firstFailure)
         .ifPresent(each -> sentences.add("The first failed cell is " + each + "."));
     Optional<Cell> complete = simulated.cells().stream().filter(Cell::isComplete).findFirst();
+    Rivals rivals = new Rivals(simulated, Rivals.Kind.DESIGNS);
     if (complete.isEmpty()) {
-      return new TailSimulation(state, "", sentences, AnswerTable.NONE, List.of());
+      return new TailSimulation(state, "", sentences, ValueTable.empty(rivals), List.of());
     }
     List<String> leftOut = new ArrayList<>(measured.experiment().designs());
     leftOut.removeAll(simulated.experiment().designs());
     List<String> notes = leftOut.isEmpty()
         ? List.of(LIMITS)
         : List.of(LIMITS, "Left out, since an external engine cannot be simulated: " + Names.list(leftOut) + ".");
-    Rivals rivals = new Rivals(simulated, Rivals.Kind.DESIGNS);
-    AnswerTable tails = AnswerTable.of(simulated, METRICS, rivals);
+    ValueTable tails = DesignTable.of(rivals, METRICS);
     sentences.addAll(new FindingText(simulated).sentences(Findings.of(simulated, rivals, METRICS, tails)));
     RunWarnings warnings = new RunWarnings(simulated, METRICS);
-    return new TailSimulation(state, heading(simulated, complete.get()), sentences,
-        new AnswerTable(tails.columns(), tails.rows(), false, notes, ""),
+    return new TailSimulation(state, heading(simulated, complete.get()), sentences, tails.withNotes(notes),
         Stream.of(warnings.ofMarks().stream(), warnings.ofVerdicts(tails.undecidedPairs()), warnings.ofShortPhases())
             .flatMap(each -> each).distinct().toList());
   }
@@ -100,7 +101,7 @@ public record TailSimulation(
 
   /// Whether some design has a result.
   public boolean hasTable() {
-    return !table.columns().isEmpty();
+    return !table.isEmpty();
   }
 
   /// The step after both parts, given that after the measured one. `directory` is null if it cannot be resumed.

@@ -15,14 +15,14 @@ final class UndecidedTails {
   private UndecidedTails() {}
 
   /// Empty if the table shows some tail as worse or better than another, or if none was compared.
-  static Optional<String> sentence(RunRecord run, AnswerTable table) {
-    List<PairVerdict> pairs = table.entries().flatMap(entry -> entry.verdicts().stream())
+  static Optional<String> sentence(RunRecord run, ValueTable table) {
+    List<PairVerdict> pairs = table.ranked().flatMap(value -> value.verdicts().stream())
         .filter(pair -> pair.metric().isLatency()).toList();
-    boolean isOfOnePoint = table.rows().stream().allMatch(row -> row.point().isEmpty())
+    boolean isOfOnePoint = table.rows().stream().allMatch(row -> row.group().isEmpty())
         && pairs.stream().allMatch(pair -> pair.subject().sweep().equals(pair.reference().sweep()));
     boolean isOpen = pairs.stream()
         .anyMatch(pair -> pair.isCompared() && pair.outcome() == PairVerdict.Outcome.UNDECIDED);
-    boolean isRanked = table.entries().flatMap(entry -> Stream.ofNullable(entry.placing().toBest()))
+    boolean isRanked = table.ranked().flatMap(value -> Stream.ofNullable(value.placing().toBest()))
         .anyMatch(pair -> pair.metric().isLatency() && pair.isDecided());
     if (!isOfOnePoint || !isOpen || isRanked
         || run.cells().stream().anyMatch(cell -> cell.isSimulated() || cell.hasEmulatedDisk())) {
@@ -36,7 +36,7 @@ final class UndecidedTails {
 
   /// Leaves the first screen one remark on tails that are mostly CPU wait: the [#sentence], or else
   /// the warning. A longer phase would not help them. Other causes stay, and so does the reason of every asterisk.
-  static List<Warning> saidOnce(RunRecord run, AnswerTable table, List<Warning> warnings) {
+  static List<Warning> saidOnce(RunRecord run, ValueTable table, List<Warning> warnings) {
     if (warnings.stream().noneMatch(each -> each.summary().equals(CpuContention.SUMMARY))) {
       return warnings;
     }

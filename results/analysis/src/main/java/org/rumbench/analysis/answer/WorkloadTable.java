@@ -1,26 +1,29 @@
 package org.rumbench.analysis.answer;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.rumbench.analysis.answer.ValueTable.Column;
 import org.rumbench.analysis.answer.ValueTable.Field;
-import org.rumbench.analysis.answer.ValueTable.Group;
+import org.rumbench.analysis.answer.ValueTable.Orientation;
 import org.rumbench.analysis.answer.ValueTable.Row;
-import org.rumbench.analysis.answer.ValueTable.Value;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.text.Groups;
+import org.rumbench.analysis.text.Names;
 import org.rumbench.analysis.verdict.Rivals;
-import org.rumbench.analysis.warning.MissingValue;
+import org.rumbench.analysis.warning.Absence;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
-/// The table of a run whose points are workloads: a row per metric and workload, and a column per design.
+/// Builds the table of a run whose points are workloads: a row per metric and workload, and a column per design.
 final class WorkloadTable {
   private static final Map<Metric, Metric> OF_LOAD =
       Map.of(Metric.ENGINE_WRITE, Metric.ENGINE_WRITE_LOAD, Metric.MAX_THROUGHPUT, Metric.LOAD_THROUGHPUT);
@@ -39,10 +42,12 @@ final class WorkloadTable {
   private final Rivals rivals;
   private final List<String> designs;
   private final List<Section> sections = new ArrayList<>();
+  /// One value of each row, or half of a row, that no design has.
+  private final List<Value> omitted = new ArrayList<>();
 
   /// The `named` metrics follow those that every such table has.
-  WorkloadTable(RunRecord run, Rivals rivals, List<Metric> named) {
-    this.run = run;
+  WorkloadTable(Rivals rivals, List<Metric> named) {
+    this.run = rivals.run();
     this.rivals = rivals;
     this.designs = Stream.concat(run.experiment().designs().stream(), run.cells().stream().map(Cell::design))
         .distinct().toList();
@@ -88,15 +93,27 @@ final class WorkloadTable {
     return AgedStore.isAgeing(cell) && run.cells().stream().anyMatch(AgedStore::isPrepared);
   }
 
-  List<Metric> metrics() {
+  private List<Metric> metrics() {
     return sections.stream().flatMap(section -> section.metrics.stream()).toList();
   }
 
-  /// Without the rows in which no design has a value. The `general` notes are those of any answer.
-  ValueTable table(List<String> general) {
-    List<Group> groups = sections.stream().map(section -> new Group(section.title, rows(section)))
-        .filter(group -> !group.rows().isEmpty()).toList();
-    return new ValueTable(designs, groups, WorkloadNotes.of(run, metrics(), general));
+  /// The table, in which a note stands for the rows without a value. Call it once. `workloads` is the run without the
+  /// points that only load.
+  ValueTable table(RunRecord workloads) {
+    List<Row> rows = sections.stream().flatMap(section -> rows(section).stream()).toList();
+    List<Column> columns = designs.stream().map(design -> new Column(design, "")).toList();
+    ValueTable table =
+        new ValueTable(rivals, metrics(), Orientation.DESIGNS_ACROSS, columns, rows, List.of(omissions()), "");
+    return table.withNotes(TableNotes.ofWorkloads(table, workloads));
+  }
+
+  /// Such as `Not shown: write amplification for YCSB C (no writes).`
+  private String omissions() {
+    List<String> clauses = Groups.grouped(omitted, value -> value.metric() + value.verdict()).values().stream()
+        .map(same -> "%s for %s (%s)".formatted(Headlines.noun(same.getFirst().metric()),
+            Names.list(same.stream().map(Value::point).toList()), same.getFirst().verdict()))
+        .toList();
+    return clauses.isEmpty() ? "" : "Not shown: " + String.join("; ", clauses) + ".";
   }
 
   private List<Row> rows(Section section) {
@@ -106,33 +123,45 @@ final class WorkloadTable {
     for (List<CellSummary> point : rivals.points()) {
       String name = point.getFirst().pointName();
       if (point.stream().anyMatch(each -> isLoadAlone(each.shown()))) {
-        rows.add(row(name, point, ofLoad, section.form));
+        row(section, name, point, ofLoad).ifPresent(rows::add);
         continue;
       }
       // A prepared store was loaded before it was aged.
       if (!hasLoad && ofLoad.contains(Metric.ENGINE_WRITE_LOAD)
           && point.stream().anyMatch(each -> isAgeing(run, each.shown()))) {
-        rows.add(row(LOAD, point, ofLoad, section.form));
+        row(section, LOAD, point, ofLoad).ifPresent(rows::add);
       }
-      rows.add(row(name, point, section.metrics, section.form));
+      row(section, name, point, section.metrics).ifPresent(rows::add);
     }
-    return rows.stream().filter(row -> !row.fields().stream().allMatch(Field::isEmpty)).toList();
+    return rows;
   }
 
-  private Row row(String name, List<CellSummary> point, List<Metric> metrics, String form) {
-    // The second of a pair is left out if no design has it.
+  /// Empty if no design has the first metric. The second of a pair is left out if no design has it.
+  private Optional<Row> row(Section section, String name, List<CellSummary> point, List<Metric> metrics) {
     List<Metric> shown = metrics.stream()
-        .filter(metric -> metric.equals(metrics.getFirst())
-            || point.stream().anyMatch(each -> each.estimate(metric).isPresent()))
-        .toList();
+        .takeWhile(metric -> point.stream().anyMatch(each -> each.estimate(metric).isPresent())).toList();
+    if (shown.size() < metrics.size()) {
+      point.stream().map(own -> Value.alone(metrics.get(shown.size()), own).at(name))
+          .min(Comparator.comparing(value -> value.absence() == Absence.CANNOT_RUN))
+          .filter(value -> value.absence() != Absence.ELSEWHERE)
+          .ifPresent(omitted::add);
+    }
+    if (shown.isEmpty()) {
+      return Optional.empty();
+    }
     List<Field> fields = designs.stream()
-        .map(design -> point.stream().filter(each -> each.design().equals(design)).findFirst()
-            .map(own -> field(name, own, shown, shown.size() > 1 ? form : "%s"))
-            .orElse(new Field(List.of(), "", "")))
+        .map(design -> shown.stream().map(metric -> value(metric, name, point, design)).toList())
+        .map(values -> new Field(values, shown.size() > 1 ? section.form : "%s"))
         .toList();
-    String qualifier = shown.stream().findFirst().map(metric -> qualifier(point, metric)).orElse("");
     boolean lacksP999 = metrics.contains(Metric.READ_P999) && !shown.contains(Metric.READ_P999);
-    return new Row(name + qualifier + (lacksP999 ? ", p99" : ""), fields);
+    String qualifier = qualifier(point, shown.getFirst()) + (lacksP999 ? ", p99" : "");
+    return Optional.of(new Row(section.title, name + qualifier, "", fields, ""));
+  }
+
+  private Value value(Metric metric, String name, List<CellSummary> point, String design) {
+    return point.stream().filter(each -> each.design().equals(design)).findFirst()
+        .map(own -> Value.of(rivals, metric, own).at(name))
+        .orElse(Value.notRun(metric, name, design));
   }
 
   /// Says that the reads are scans, and at which rate a latency was measured.
@@ -140,19 +169,5 @@ final class WorkloadTable {
     boolean isOfReads = metric.equals(Metric.REQUEST_FILE_READS) || metric.equals(Metric.READ_P99);
     return (isOfReads && point.stream().anyMatch(CellSummary::onlyScans) ? " (scans)" : "")
         + OfferedRate.range(point, metric);
-  }
-
-  private Field field(String point, CellSummary own, List<Metric> metrics, String form) {
-    List<Value> values = metrics.stream()
-        .map(metric -> new Value(metric, point, own.design(), entry(own, metric), rivals.hasBaselines()))
-        .toList();
-    String reason = metrics.stream().findFirst().flatMap(metric -> MissingValue.reason(metric, own)).orElse("");
-    return new Field(values, form, reason);
-  }
-
-  /// The workloads of a single design are no rivals.
-  private AnswerTable.Entry entry(CellSummary own, Metric metric) {
-    AnswerTable.Entry entry = AnswerTable.entry(rivals, own, metric);
-    return rivals.isOfOneDesign() ? entry.withoutVerdicts() : entry;
   }
 }

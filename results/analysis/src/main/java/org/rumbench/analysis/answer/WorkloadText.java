@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.ValueTable.Value;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.text.Groups;
@@ -66,23 +65,23 @@ final class WorkloadText {
   /// only if there are no others.
   private static List<Value> leaders(List<Value> values) {
     Comparator<Value> byCost =
-        Comparator.comparingDouble(value -> (value.metric().isMoreBetter() ? -1 : 1) * value.entry().value());
+        Comparator.comparingDouble(value -> (value.metric().isMoreBetter() ? -1 : 1) * value.median());
     List<Value> all = Groups.grouped(values, Value::point).values().stream()
-        .filter(row -> row.stream().anyMatch(value -> value.entry().placing().kind() == Placing.Kind.WORSE))
+        .filter(row -> row.stream().anyMatch(value -> value.placing().kind() == Placing.Kind.WORSE))
         .flatMap(row -> row.stream().filter(WorkloadText::isUnbeaten).min(byCost).stream())
         .toList();
-    List<Value> certain = all.stream().filter(value -> !value.entry().hasWarning()).toList();
+    List<Value> certain = all.stream().filter(value -> !value.hasWarning()).toList();
     return certain.isEmpty() ? all : certain;
   }
 
   private static boolean isUnbeaten(Value value) {
     return Set.of(Placing.Kind.BEST, Placing.Kind.BEST_COMPARED, Placing.Kind.NO_DIFFERENCE)
-        .contains(value.entry().placing().kind()) && !value.isOfBaseline();
+        .contains(value.placing().kind()) && !value.isOfBaseline();
   }
 
   private static String workloads(List<Value> values) {
     List<String> names = values.stream()
-        .map(value -> value.point().replaceFirst("^YCSB ", "") + (value.entry().hasWarning() ? "*" : ""))
+        .map(value -> value.point().replaceFirst("^YCSB ", "") + (value.hasWarning() ? "*" : ""))
         .toList();
     return String.join(names.stream().anyMatch(name -> name.contains(",")) ? "; " : ", ", names);
   }

@@ -15,6 +15,8 @@ import org.rumbench.result.RunRecord;
 /// of a single design are each other's rivals, unless a study holds each design against itself at a reference point.
 /// A single workload and the ageing of its prepared store count as one point. One owner.
 public final class Rivals {
+  private final RunRecord run;
+  private final Kind kind;
   private final List<CellSummary> summaries;
   private final List<List<CellSummary>> points;
   private final Map<String, String> baselines;
@@ -32,7 +34,9 @@ public final class Rivals {
     /// Each design with its baseline.
     BASELINE,
     /// The points with each other.
-    SWEEP
+    SWEEP,
+    /// Nothing, as for the workloads of a single design.
+    NONE
   }
 
   /// The rivals in this kind of comparison.
@@ -41,6 +45,8 @@ public final class Rivals {
   }
 
   public Rivals(RunRecord run, Kind kind, String referencePoint) {
+    this.run = run;
+    this.kind = kind;
     this.referencePoint = referencePoint;
     summaries = CellSummary.of(run);
     isOfOneWorkload = PreparedMetrics.isOfOneWorkload(run);
@@ -48,6 +54,14 @@ public final class Rivals {
         .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
     baselines = kind == Kind.BASELINE ? Baselines.of(run) : Map.of();
     isOfOneDesign = summaries.stream().map(CellSummary::design).distinct().count() == 1;
+  }
+
+  public RunRecord run() {
+    return run;
+  }
+
+  public Kind kind() {
+    return kind;
   }
 
   public List<CellSummary> summaries() {
@@ -110,6 +124,9 @@ public final class Rivals {
   }
 
   private boolean isRival(CellSummary own, CellSummary other) {
+    if (kind == Kind.NONE) {
+      return false;
+    }
     boolean isAtSamePoint = own.sweep().equals(other.sweep());
     if (!referencePoint.isEmpty()) {
       return !isAtSamePoint && isBaseline(other) && other.design().equals(own.design());

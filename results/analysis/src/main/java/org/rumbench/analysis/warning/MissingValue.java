@@ -1,8 +1,8 @@
 package org.rumbench.analysis.warning;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
@@ -13,34 +13,67 @@ import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.OperationGroup;
+import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
-/// Why a design has no value of a metric, in a few words that fit into its place in a grid.
+/// Why a design has no value of a metric.
 public final class MissingValue {
   private MissingValue() {}
 
-  /// Empty if no reason is known, as for a metric that does not apply at the design's point.
-  public static Optional<String> reason(Metric metric, CellSummary summary) {
+  /// For a design that has no value of the metric.
+  public static Absence reason(Metric metric, CellSummary summary) {
     Cell cell = summary.shown();
     if (!cell.isComplete()) {
-      return Optional.of(
-          cell.hasMark(MarkKind.NOT_APPLICABLE) ? "cannot run" : cell.hasMark(MarkKind.FAILED) ? "failed" : "stopped");
+      Absence ofEnded = cell.hasMark(MarkKind.FAILED) ? Absence.FAILED : Absence.STOPPED;
+      return cell.hasMark(MarkKind.NOT_APPLICABLE) ? Absence.CANNOT_RUN : ofEnded;
+    }
+    if (PreparedMetrics.isLeftToAgeing(metric, cell) || (AgedStore.isAgeing(cell) && !metric.isUncountedIn(cell))) {
+      return Absence.ELSEWHERE;
     }
     if (metric.isSpoiltIn(cell)) {
-      return Optional.of("ran side by side");
+      return Absence.SIDE_BY_SIDE;
     }
     if (isUnsustained(metric, summary)) {
       boolean isOfBacklog = isSkipped(metric, cell) && !cell.hasMark(MarkKind.OVERLOADED);
-      return Optional.of(isOfBacklog ? "backlog grows" : "rate too high");
+      return isOfBacklog ? Absence.BACKLOG_GROWS : Absence.RATE_TOO_HIGH;
     }
     if (metric.isLatency() || metric.equals(Metric.SCAN_P50)) {
-      return ScarcePercentiles.reason(metric, cell).filter(_ -> !isSkipped(metric, cell));
+      boolean lacksPhase = metric.isLatency() && cell.phase(OfferedRate.phaseOf(metric)).isEmpty();
+      return ScarcePercentiles.reason(metric, cell)
+          .orElse(lacksPhase ? Absence.NO_LATENCY_PHASE : Absence.NOT_MEASURED);
     }
-    if (metric.family().has(Trait.PER_WRITE) && AgedStore.hasFewWrites(cell)) {
-      return Optional.of("too few writes");
+    return ofCount(metric, cell);
+  }
+
+  private static Absence ofCount(Metric metric, Cell cell) {
+    boolean isPerWrite = metric.family().has(Trait.PER_WRITE);
+    if (isPerWrite && lacks(cell, OperationGroup.WRITES.operations())) {
+      return Absence.NO_WRITES;
     }
-    return Optional.of("not counted")
-        .filter(_ -> metric.isUncountedIn(cell) || (cell.hasMark(MarkKind.OWN_COUNTERS) && !metric.isTimed()));
+    if (isPerWrite && AgedStore.hasFewWrites(cell)) {
+      return Absence.FEW_WRITES;
+    }
+    Absence ofReads = switch (metric.family()) {
+      case GET_READS, GET_BYTES -> lacks(cell, List.of("READ", "READ_MODIFY_WRITE")) ? Absence.NO_GETS : null;
+      case SCAN_READS, SCAN_BYTES -> lacks(cell, List.of("SCAN")) ? Absence.NO_SCANS : null;
+      case REQUEST_READS, REQUEST_BYTES -> lacks(cell, OperationGroup.READS.operations()) ? Absence.NO_READS : null;
+      default -> null;
+    };
+    if (ofReads != null) {
+      return ofReads;
+    }
+    boolean isUncounted = metric.isUncountedIn(cell) || (cell.hasMark(MarkKind.OWN_COUNTERS) && !metric.isTimed());
+    return isUncounted ? Absence.NOT_COUNTED : Absence.NOT_MEASURED;
+  }
+
+  /// Whether the workload had none of these operations. Measured phases tell, since the others also age the store.
+  private static boolean lacks(Cell cell, List<String> operations) {
+    boolean hasMeasured = cell.phases().stream().anyMatch(Phase::isMeasured);
+    return cell.phases().stream()
+        .filter(phase -> hasMeasured ? phase.isMeasured() : !phase.name().equals(Phase.LOAD))
+        .flatMap(phase -> phase.operations().stream())
+        .noneMatch(count -> count.successful() > 0 && operations.contains(count.operation()));
   }
 
   /// Whether it is a latency at a rate that the design did not sustain.
@@ -75,10 +108,5 @@ public final class MissingValue {
       }
     }
     return warnings.values().stream();
-  }
-
-  /// Whether a value that is missing belongs to the ageing of a prepared store, or to the cells that start from it.
-  public static boolean isElsewhere(Metric metric, CellSummary summary) {
-    return PreparedMetrics.isLeftToAgeing(metric, summary.shown()) || AgedStore.isAgeing(summary.shown());
   }
 }

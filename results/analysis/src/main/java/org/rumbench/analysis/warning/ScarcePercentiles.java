@@ -51,15 +51,16 @@ public final class ScarcePercentiles {
         });
   }
 
-  /// In two words, why a complete cell has no value; empty if the metric is no percentile of one of its phases.
-  static Optional<String> reason(Metric metric, Cell cell) {
+  /// Why a complete cell has no value; empty if the metric is no percentile of one of its phases.
+  static Optional<Absence> reason(Metric metric, Cell cell) {
     if (hasFewScans(metric, cell)) {
-      return Optional.of("few samples");
+      return Optional.of(Absence.FEW_SAMPLES);
     }
     Matcher key = KEY.matcher(metric.key());
     return cell.phase(OfferedRate.phaseOf(metric))
         .filter(phase -> key.matches() && !phase.isClosedLoop())
-        .map(phase -> samples(key, phase) == 0 ? "no " + key.group(1) + "s" : "few samples");
+        .map(phase -> samples(key, phase) > 0 ? Absence.FEW_SAMPLES
+            : key.group(1).equals("read") ? Absence.NO_READS : Absence.NO_WRITES);
   }
 
   private static boolean hasFewScans(Metric metric, Cell cell) {

@@ -126,7 +126,7 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
         : Footprint.scope(run).orElse("");
     return of(run).map(whatIf -> new RunAnswer(List.of(), whatIf.finding(),
         (timings + defaults + " " + plain.details()).strip(), plain.table(), plain.warnings(),
-        plain.metrics(), plain.comparison(), plain.chart(), plain.study(), null)).orElse(plain);
+        plain.metrics(), plain.chart(), plain.study())).orElse(plain);
   }
 
   /// The variants to try first: those that dominate, then those that gain most without a warning.

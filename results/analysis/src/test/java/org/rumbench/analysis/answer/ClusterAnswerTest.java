@@ -71,6 +71,6 @@ class ClusterAnswerTest {
   }
 
   private static List<String> notes(RunRecord run, Metric metric) {
-    return AnswerTable.of(run, List.of(metric), new Rivals(run, Rivals.Kind.DESIGNS)).notes();
+    return DesignTable.of(new Rivals(run, Rivals.Kind.DESIGNS), List.of(metric)).notes();
   }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.ChangedRuns;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.analysis.warning.CpuContention;
 import org.rumbench.analysis.warning.Remedy;
 import org.rumbench.analysis.warning.RunWarnings;
@@ -68,7 +69,7 @@ final class CpuContentionTest {
     RunRecord run = TurnFixture.inTurns(RunFixture.write(new RunStore(root), plan).record(), _ -> 1);
     // Without its events, a cell may have met too few of its largest compactions.
     RunRecord tied = ChangedRuns.cells(run, cell -> cell.withEventSums(List.of()));
-    AnswerTable table = RunAnswer.of(tied, List.of()).table();
+    ValueTable table = RunAnswer.of(tied, List.of()).table();
     Warning isShort = new RunWarnings(tied, table.metrics()).ofShortPhases().findFirst().orElseThrow();
     List<Warning> all = List.of(new Warning(Warning.Group.NOISY_MACHINE, "other load", Remedy.NONE),
         new Warning(Warning.Group.NOISY_MACHINE, CpuContention.SUMMARY, Remedy.NONE), isShort);
@@ -76,7 +77,8 @@ final class CpuContentionTest {
 
     assertThat(Warning.line(UndecidedTails.saidOnce(tied, table, all))).isEqualTo("Noisy machine: other load.");
     assertThat(Warning.lines(UndecidedTails.saidOnce(tied, table, all))).isEqualTo(Warning.lines(all));
-    assertThat(Warning.line(UndecidedTails.saidOnce(tied, table.withoutVerdicts(), all)))
+    ValueTable unranked = DesignTable.of(new Rivals(tied, Rivals.Kind.NONE), table.metrics());
+    assertThat(Warning.line(UndecidedTails.saidOnce(tied, unranked, all)))
         .as("without the sentence").isEqualTo("Noisy machine: other load; p99 is mostly CPU wait.");
     assertThat(UndecidedTails.saidOnce(tied, table, List.of(all.get(1), ofMark))).contains(ofMark);
     assertThat(UndecidedTails.saidOnce(tied, table, List.of(isShort))).containsExactly(isShort);

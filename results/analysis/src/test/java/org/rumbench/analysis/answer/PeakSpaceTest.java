@@ -48,7 +48,7 @@ class PeakSpaceTest {
   private String sentence(int repeats, Design... designs) throws IOException {
     RunRecord run = run(repeats, "", List.of(), designs);
     Rivals rivals = new Rivals(run, Rivals.Kind.DESIGNS);
-    AnswerTable table = AnswerTable.of(run, List.of(Metric.ENGINE_SPACE_MEAN), rivals);
+    ValueTable table = DesignTable.of(rivals, List.of(Metric.ENGINE_SPACE_MEAN));
     return String.join(" ", new FindingText(run).sentences(Findings.of(run, rivals, List.of(), table)));
   }
 
@@ -80,8 +80,8 @@ class PeakSpaceTest {
     int index = answer.table().metrics().indexOf(Metric.ENGINE_SPACE_MEAN);
 
     assertThat(answer.table().columns().get(index).unit()).isEqualTo("mean (peak)");
-    assertThat(answer.table().rows()).filteredOn(row -> !row.design().equals(AnswerTable.FLOOR))
-        .map(row -> row.entries().get(index).number())
+    assertThat(answer.table().rows()).filteredOn(row -> !row.design().equals(ValueTable.FLOOR))
+        .map(row -> row.fields().get(index).text(Value::number))
         .containsExactly("1.32 (2.62)", "1.31 (1.76)", "1.32 (2.62)", "1.31 (1.76)");
     assertThat(answer.metrics()).containsSequence(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK);
   }
@@ -90,10 +90,10 @@ class PeakSpaceTest {
   @Test
   void aSweepOverTheReplicationHasThePeakOfTheCluster() throws IOException {
     RunRecord run = run(1, "cluster.readQuorum", List.of("1", "2"), LATE_FOLD, LEVELED, TIERED);
-    AnswerTable table = RunAnswer.of(run, List.of()).table();
+    ValueTable table = RunAnswer.of(run, List.of()).table();
     int index = table.metrics().indexOf(Metric.CLUSTER_SPACE_MEAN);
 
-    assertThat(table.rows().getFirst().entries().get(index).number()).isEqualTo("3.96 (7.86)");
+    assertThat(table.rows().getFirst().fields().get(index).text(Value::number)).isEqualTo("3.96 (7.86)");
     assertThat(table.columns().get(index).unit()).isEqualTo("mean (peak)");
     List<Finding> findings = new SweepFindings(run, List.of("cluster.readQuorum"), new Rivals(run, Rivals.Kind.DESIGNS))
         .of(List.of(Metric.CLUSTER_SPACE_MEAN), List.of());

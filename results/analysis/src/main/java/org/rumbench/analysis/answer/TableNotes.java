@@ -1,0 +1,158 @@
+package org.rumbench.analysis.answer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.ClusterCosts;
+import org.rumbench.analysis.metric.DrainedThroughput;
+import org.rumbench.analysis.metric.Footprint;
+import org.rumbench.analysis.metric.Headlines;
+import org.rumbench.analysis.metric.Intervals;
+import org.rumbench.analysis.metric.LoadInterval;
+import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricFamily;
+import org.rumbench.analysis.metric.OfferedRate;
+import org.rumbench.analysis.metric.RateBounds;
+import org.rumbench.analysis.recorded.RecordedPlan;
+import org.rumbench.analysis.verdict.Obstacle;
+import org.rumbench.analysis.verdict.PairVerdict;
+import org.rumbench.analysis.warning.DriverTime;
+import org.rumbench.analysis.warning.FreeTime;
+import org.rumbench.result.AgedStore;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Layer;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunRecord;
+
+/// The sentences below a table, on how to read its values.
+final class TableNotes {
+  private TableNotes() {}
+
+  /// For a [DesignTable].
+  static List<String> ofDesigns(ValueTable table) {
+    RunRecord run = table.rivals().run();
+    return Stream.concat(general(run, table).stream(), blindUpdates(run).stream()).toList();
+  }
+
+  /// For a [WorkloadTable]. `workloads` is its run without the points that only load.
+  static List<String> ofWorkloads(ValueTable table, RunRecord workloads) {
+    List<Metric> metrics = table.metrics();
+    List<Cell> cells = table.rivals().run().cells().stream().filter(Cell::isComplete).toList();
+    boolean hasLoad = cells.stream().anyMatch(WorkloadTable::isLoadAlone);
+    List<String> notes = new ArrayList<>(List.of("Lower is better unless stated."));
+    if (cells.stream().anyMatch(AgedStore::isPrepared)) {
+      notes.add("The amplification of " + (hasLoad ? "" : "the load and of ") + "overwrites comes from the prepared "
+          + "stores: one engine per design, without the cluster. It does not hold for inserts into an aged store.");
+    }
+    if (metrics.stream().anyMatch(Metric::isLatency) && cells.stream().anyMatch(AgedStore::hardlyWritesInRun)) {
+      notes.add("With under 10 % writes, peak space omits the timed phases.");
+    }
+    if (metrics.stream().anyMatch(Metric::isTimed) && hasLoad) {
+      notes.add("The load has only writes and throughput, which omits the compactions that it leaves pending.");
+    }
+    notes.addAll(table.notes());
+    notes.addAll(general(workloads, table));
+    notes.add(departures(cells));
+    notes.add(Headlines.hasBinding(table.rivals().summaries(), metrics) ? Headlines.BINDING : "");
+    return notes.stream().filter(note -> !note.isEmpty()).toList();
+  }
+
+  private static List<String> general(RunRecord run, ValueTable table) {
+    List<Metric> metrics = table.metrics();
+    List<CellSummary> summaries = table.rivals().summaries();
+    List<String> notes = new ArrayList<>();
+    List<String> phases = metrics.stream().filter(Metric::isLatency).map(OfferedRate::phaseOf).distinct().toList();
+    for (String phase : phases) {
+      OfferedRate.common(summaries, phase).ifPresent(rate -> notes.add(String.format(Locale.ROOT,
+          "Latency%s is at %,.0f op/s offered.", phases.size() == 1 ? "" : " in phase " + phase, rate)));
+    }
+    if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::isSimulated)) {
+      notes.add("Simulated times are modelled, not measured.");
+    }
+    StaleReads.slowLinks(run, metrics).ifPresent(notes::add);
+    if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::hasEmulatedDisk)) {
+      String dilation = run.provenance().configuration().getOrDefault("device.dilation", "1");
+      notes.add(dilation.equals("1")
+          ? "Times are measured on an emulated disk."
+          : "Times are measured on an emulated disk that is " + dilation + " times slower, and divided by that, which "
+              + "hides CPU time, locks and pauses.");
+    }
+    if (metrics.stream().filter(metric -> metric.family() == MetricFamily.LADDER_RATE)
+        .anyMatch(metric -> summaries.stream().anyMatch(each -> RateBounds.of(metric, each).isPresent()))) {
+      notes.add(RateBounds.NOTE);
+    }
+    if (metrics.stream().anyMatch(metric -> metric.key().equals(LoadInterval.KEY))) {
+      notes.add("The saturation throughput estimates the request rate that would keep the disk fully busy: the offered "
+          + "rate over the disk's utilisation.");
+    }
+    if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
+      notes.add(Footprint.CACHED);
+    }
+    ClusterCosts.note(run, metrics).ifPresent(notes::add);
+    if (metrics.contains(Metric.SCAN_FILE_READS)
+        && run.cells().stream().anyMatch(cell -> cell.comparable(Layer.CLUSTER).isPresent())) {
+      notes.add("File reads per scan are summed over the replicas.");
+    }
+    DrainedThroughput.note(metrics).ifPresent(notes::add);
+    if (metrics.stream().anyMatch(metric -> metric.unit().equals("op/s"))) {
+      DriverTime.sentence(run).ifPresent(notes::add);
+    }
+    if (metrics.stream().anyMatch(Metric::isTimed)) {
+      new FreeTime(run).note().ifPresent(notes::add);
+    }
+    List<PairVerdict> uncompared =
+        table.ranked().filter(Value::isUncompared).flatMap(value -> value.verdicts().stream()).toList();
+    if (uncompared.stream().anyMatch(pair -> pair.obstacle() == Obstacle.NEEDS_REPEATS)) {
+      notes.add("Some values are not compared: " + Obstacle.NEEDS_REPEATS.reason() + ".");
+    }
+    if (uncompared.stream().anyMatch(PairVerdict::lacksMetric)) {
+      notes.add("Memory per key is not compared for a design that may keep its index in a cache.");
+    }
+    if (table.rows().stream().anyMatch(row -> row.design().equals(ValueTable.FLOOR))) {
+      notes.add("The no-op engine stores nothing.");
+    }
+    if (metrics.stream().anyMatch(metric -> !metric.isTimed() && Intervals.METRICS.contains(metric))) {
+      Footprint.scope(run).ifPresent(notes::add);
+    }
+    return notes;
+  }
+
+  /// Empty without blind updates. The puts of a trace have no other meaning.
+  private static Optional<String> blindUpdates(RunRecord run) {
+    boolean isBlind =
+        RecordedPlan.facts(run).traces().isEmpty() && run.cells().stream().anyMatch(TableNotes::hasBlindUpdates);
+    return Optional.of("Results are for blind updates" + extent(run.cells()) + ".").filter(_ -> isBlind);
+  }
+
+  private static String extent(List<Cell> cells) {
+    return cells.stream().filter(TableNotes::hasUpdates).allMatch(TableNotes::hasBlindUpdates)
+        ? ""
+        : " at some points";
+  }
+
+  private static boolean hasBlindUpdates(Cell cell) {
+    return hasUpdates(cell) && cell.workload().updateMode().equals("whole-record");
+  }
+
+  /// The overwrites that age a store are not the workload's.
+  private static boolean hasUpdates(Cell cell) {
+    return !AgedStore.isAgeing(cell) && cell.phases().stream().filter(Phase::isMeasured)
+        .flatMap(phase -> phase.operations().stream())
+        .anyMatch(count -> count.operation().equals("UPDATE") && count.ok() > 0);
+  }
+
+  /// Where the run is not what YCSB's own client would do.
+  private static String departures(List<Cell> cells) {
+    List<String> clauses = new ArrayList<>();
+    if (cells.stream().anyMatch(TableNotes::hasBlindUpdates)) {
+      clauses.add("blind updates write the whole record without reading it" + extent(cells));
+    }
+    if (cells.stream().anyMatch(AgedStore::isAged)) {
+      clauses.add("each store is first aged by overwrites");
+    }
+    return clauses.isEmpty() ? "" : "Unlike in YCSB, " + String.join(", and ", clauses) + ".";
+  }
+}

@@ -1,0 +1,126 @@
+package org.rumbench.analysis.answer;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.OfferedRate;
+import org.rumbench.analysis.metric.Uncertainty;
+import org.rumbench.analysis.metric.Warnings;
+import org.rumbench.analysis.statistics.Estimate;
+import org.rumbench.analysis.text.Units;
+import org.rumbench.analysis.verdict.PairVerdict;
+import org.rumbench.analysis.verdict.Placing;
+import org.rumbench.analysis.verdict.Rivals;
+import org.rumbench.analysis.warning.Absence;
+import org.rumbench.analysis.warning.MissingValue;
+import org.rumbench.result.Floor;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+
+/// One metric of a design at a point, as every table and chart shows it. Only this type decides a value's estimate,
+/// placing and warnings, or why it is missing.
+///
+/// @param point    the point in words; empty without a sweep
+/// @param estimate its median is NaN if the value is missing
+/// @param verdicts those against its rivals
+/// @param warnings those that cast doubt on it
+/// @param absence  why it is missing; null if it is not
+/// @param isOfBaseline whether its rival is a baseline
+public record Value(
+    Metric metric, String point, String design, Estimate estimate, Placing placing, List<PairVerdict> verdicts,
+    List<MarkKind> warnings, @Nullable Absence absence, boolean isOfBaseline) {
+  private static final Estimate NO_ESTIMATE = new Estimate(Double.NaN, null, null, 1);
+
+  /// The value of a design among its rivals.
+  public static Value of(Rivals rivals, Metric metric, CellSummary own) {
+    CellSummary source = rivals.source(metric, own);
+    Value alone = alone(metric, source);
+    return new Value(metric, own.pointName(), own.design(), alone.estimate, rivals.placing(metric, source),
+        rivals.verdicts(metric, source), alone.warnings, alone.absence, rivals.hasBaselines());
+  }
+
+  /// The same for a place that shows no verdict.
+  public static Value alone(Metric metric, CellSummary own) {
+    Optional<Estimate> estimate = Uncertainty.of(metric, own);
+    return new Value(metric, own.pointName(), own.design(), estimate.orElse(NO_ESTIMATE), Placing.NONE, List.of(),
+        own.doubts(metric), estimate.isPresent() ? null : MissingValue.reason(metric, own), false);
+  }
+
+  /// That of a design which has no cell at a point.
+  public static Value notRun(Metric metric, String point, String design) {
+    return new Value(metric, point, design, NO_ESTIMATE, Placing.NONE, List.of(), List.of(), Absence.NOT_RUN, false);
+  }
+
+  /// The no-op engine's latency, if it ran at the point and the rate of these designs.
+  public static Optional<Value> ofFloor(Floor floor, Metric metric, List<CellSummary> designs) {
+    return OfferedRate.floor(floor, designs, OfferedRate.phaseOf(metric)).filter(_ -> metric.isLatency())
+        .flatMap(phase -> ofFloor(floor, metric, designs.getFirst().pointName(), metric.ofPhase(phase)));
+  }
+
+  static Optional<Value> ofFloor(Floor floor, Metric metric, String point, OptionalDouble measured) {
+    List<MarkKind> warnings =
+        floor.warnings(OfferedRate.phaseOf(metric)).stream().map(Mark::kind).filter(Warnings::isDoubt).toList();
+    return measured.stream().mapToObj(value -> new Value(metric, point, ValueTable.FLOOR_NAME,
+        new Estimate(value, null, null, 1), Placing.NONE, List.of(), warnings, null, false)).findFirst();
+  }
+
+  /// The verdict on how a design's value changes from one point to another.
+  public static PairVerdict change(Metric metric, CellSummary before, CellSummary after) {
+    return PairVerdict.of(metric, after, before);
+  }
+
+  /// The same value under another name of its point.
+  Value at(String name) {
+    return new Value(metric, name, design, estimate, placing, verdicts, warnings, absence, isOfBaseline);
+  }
+
+  public boolean isPresent() {
+    return absence == null;
+  }
+
+  /// The median of the repeats; NaN if it is missing.
+  public double median() {
+    return estimate.median();
+  }
+
+  public boolean hasWarning() {
+    return isPresent() && !warnings.isEmpty();
+  }
+
+  /// Whether it is bold.
+  public boolean isLeading() {
+    return placing.isLeading();
+  }
+
+  public boolean isUncompared() {
+    return placing.kind() == Placing.Kind.NOT_COMPARED;
+  }
+
+  /// Its verdict in words, or why it is missing.
+  public String verdict() {
+    return absence == null ? placing.kind().words() : absence.words();
+  }
+
+  /// The median, with an asterisk if a warning affects it; or why it is missing.
+  public String number() {
+    return absence == null ? Units.number(median()) + (hasWarning() ? "*" : "") : absence.words();
+  }
+
+  /// The same with its interval.
+  public String withInterval() {
+    return (number() + " " + Uncertainty.text(estimate)).strip();
+  }
+
+  /// The number for a table that has no room for verdicts: flagged if it is not compared, and with its ratio to a
+  /// baseline.
+  public String flagged() {
+    if (isUncompared()) {
+      return number() + "?";
+    }
+    String ratio = isOfBaseline ? placing.brief() : "";
+    return ratio.isEmpty() ? number() : number() + " (" + ratio + ")";
+  }
+}
