@@ -3,6 +3,7 @@ package org.rumbench.report;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.Uncertainty;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.statistics.MedianInterval;
 import org.rumbench.analysis.text.Units;
@@ -55,7 +56,7 @@ final class GoalSection {
     return low == null || high == null
         ? judged.kind()
         : judged.name() + " " + (row.goal().isRatio() || low.equals(high)
-            ? SummarySection.interval(judged)
+            ? Uncertainty.ends(judged)
             : bound(row.goal(), low) + "–\u200b" + bound(row.goal(), high));
   }
 

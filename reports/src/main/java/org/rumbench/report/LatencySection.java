@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
@@ -80,7 +81,7 @@ final class LatencySection {
     List<Figures.Key> legend = new ArrayList<>();
     SequencedMap<String, Histogram> columns = new LinkedHashMap<>();
     for (CellSummary summary : view.at(point)) {
-      List<MarkKind> doubts = summary.doubts(Metric.READ_P99.in(phase));
+      List<MarkKind> doubts = Value.alone(Metric.READ_P99.in(phase), summary).warnings();
       // If a run was interrupted early, the incomplete cells are all there is.
       List<Phase> repeats = (summary.measured().isEmpty() ? summary.cells() : summary.measured()).stream()
           .flatMap(cell -> cell.phase(phase).stream()).toList();

@@ -156,7 +156,7 @@ public final class ReportPage {
     // A ladder's first screen and section already have its tables, and a first screen of two parts is long enough.
     boolean isLadder = studies.stream().anyMatch(study -> study.isLead() && study.name().equals("ladder"));
     boolean isSummaryOpen = !isLadder && extras.simulation.filter(TailSimulation::hasTable).isEmpty();
-    body.append(Page.section("summary", "Summary", isSummaryOpen, SummarySection.html(view)
+    body.append(Page.section("summary", "Summary", isSummaryOpen, DetailSection.html(view, answer.table().rivals())
         + Page.folded("Operations and resource use by phase", PhaseTables.html(view))));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study, answer)));
     body.append(DriversSection.html(run));
@@ -257,8 +257,8 @@ public final class ReportPage {
         .append(term("Ageing", "Overwrites that bring a loaded store to a steady state before bytes are counted."))
         .append(term("Turns", "Alternating slices of 250 ms in which the designs run, so that machine noise affects "
             + "all alike."))
-        .append(term("*, – and n/a", "A warning affects the value; it was not measured; the design does not support "
-            + "the workload."))
+        .append(term("* and –", "A warning affects the value; it is missing, for the reason to its left if one "
+            + "stands there."))
         .append("</dl></details>\n").toString();
   }
 

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
-import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.report.draw.BarChart;
 import org.rumbench.report.draw.Chart;
 import org.rumbench.report.draw.Choice;
@@ -160,17 +160,11 @@ final class StudySection {
   }
 
   private static Table.Value value(CellSummary summary, Metric metric) {
-    Estimate estimate = summary.estimate(metric).orElse(null);
-    if (estimate == null) {
-      return SummarySection.value(summary, metric);
-    }
-    Table.Value plain = SummarySection.value(summary, metric, estimate);
-    double value = estimate.median();
-    String whole = Text.count((long) value) + (summary.doubts(metric).isEmpty() ? "" : "*");
-    boolean isBad = (metric.spec().direction() == Direction.ZERO && value > 0)
-        || (metric.isMoreBetter() && metric.unit().equals("%") && value < LEAST_GOOD_PERCENT);
-    return new Table.Value(
-        value == Math.rint(value) ? whole : plain.text(), plain.detail(), isBad ? "bad" : plain.style());
+    Value value = Value.alone(metric, summary);
+    Table.Value plain = DetailSection.cell(value);
+    boolean isBad = (metric.spec().direction() == Direction.ZERO && value.median() > 0)
+        || (metric.isMoreBetter() && metric.unit().equals("%") && value.median() < LEAST_GOOD_PERCENT);
+    return isBad ? new Table.Value(plain.text(), plain.detail(), "bad") : plain;
   }
 
   /// Curves in front of the dropped rounds, if they are over time. The legend has the warnings on `metrics`.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
@@ -24,8 +25,8 @@ final class WarningLegend {
   static List<Figures.Key> append(List<Figures.Key> legend, List<CellSummary> drawn, List<Metric> metrics) {
     Map<MarkKind, List<CellSummary>> affected = new EnumMap<>(MarkKind.class);
     for (CellSummary summary : drawn) {
-      metrics.stream().flatMap(metric -> summary.doubts(metric).stream()
-              .filter(kind -> kind != MarkKind.UNSETTLED || summary.estimate(metric).isPresent()))
+      metrics.stream().map(metric -> Value.alone(metric, summary))
+          .flatMap(value -> value.warnings().stream().filter(kind -> kind != MarkKind.UNSETTLED || value.isPresent()))
           .distinct()
           .forEach(kind -> affected.computeIfAbsent(kind, _ -> new ArrayList<>()).add(summary));
     }

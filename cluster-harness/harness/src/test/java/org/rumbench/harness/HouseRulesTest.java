@@ -1,6 +1,7 @@
 package org.rumbench.harness;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -12,12 +13,16 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Set;
 
 /// Goal: who may know whom, over the whole house; this module sees every other, so the rules stand here once.
 @AnalyzeClasses(
     packages = "org.rumbench",
     importOptions = {ImportOption.DoNotIncludeTests.class, HouseRulesTest.WithoutTestJars.class})
 class HouseRulesTest {
+  private static final Set<String> JUDGING = Set.of("PairVerdict.of", "PairVerdict.atOwnRates", "Placing.of",
+      "Rivals.placing", "Rivals.verdicts", "CellSummary.doubts", "Warnings.isDoubt", "MissingValue.reason");
+
   /// Leaves out what modules publish of their tests.
   static final class WithoutTestJars implements ImportOption {
     @Override
@@ -95,6 +100,14 @@ class HouseRulesTest {
           .resideInAnyPackage("org.rumbench.engine..", "org.rumbench.cluster..", "org.rumbench.workload..",
               "org.rumbench.storage..", "org.rumbench.runtime..", "org.rumbench.harness..")
           .because("a report is a pure function of stored records; only the lock of a run is the platform's");
+
+  @ArchTest
+  static final ArchRule LAYOUTS_DO_NOT_JUDGE =
+      noClasses().that().resideInAPackage("org.rumbench.report..")
+          .or().haveNameMatching("org\\.rumbench\\.harness\\.run\\.\\w*(Text|Table)(\\$.*)?")
+          .should().accessTargetWhere(describe("it judges a value", access -> JUDGING.contains(
+              access.getTargetOwner().getSimpleName() + "." + access.getName())))
+          .because("Value alone decides an estimate, a placing, the warnings, or why a value is missing");
 
   @ArchTest
   static final ArchRule NO_TIME_BUT_THE_CLOCKS =

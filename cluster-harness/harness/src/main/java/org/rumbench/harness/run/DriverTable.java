@@ -36,6 +36,6 @@ final class DriverTable {
 
   private static List<String> row(Cell cell, String driver, DriverPhase phase, String host) {
     return List.of(cell.id(), phase.phase(), driver, String.format(Locale.ROOT, "%,.0f", phase.operationsPerSecond()),
-        SummaryTable.time(phase.hiccupP99Nanos()), SummaryTable.time(phase.hiccupMaxNanos()), host);
+        RunText.time(phase.hiccupP99Nanos()), RunText.time(phase.hiccupMaxNanos()), host);
   }
 }

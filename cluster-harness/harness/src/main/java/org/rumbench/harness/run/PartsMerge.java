@@ -38,7 +38,7 @@ public final class PartsMerge {
       merge.write(pending, commandLine);
       Reports.write(pending, terminal);
       StoredRun stored = pending.publishSaved();
-      terminal.print(SummaryTable.render(stored.record()));
+      terminal.print(DetailText.render(stored.record()));
       terminal.println();
       terminal.print(DriverTable.render(stored.record()));
       terminal.println();

@@ -151,7 +151,7 @@ final class RunProgress {
     }
     String p99 = figures.p99Nanos() == 0 || !LatencySummary.supports(figures.operationsPerSecond(), 0.99)
         ? ""
-        : "  p99 " + SummaryTable.time(figures.p99Nanos());
+        : "  p99 " + RunText.time(figures.p99Nanos());
     return String.format(Locale.ROOT, "  %,d op/s%s", figures.operationsPerSecond(), p99);
   }
 }

@@ -17,12 +17,13 @@ import org.rumbench.analysis.answer.RunFinding;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.answer.Unfinished;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
 import org.rumbench.analysis.metric.Warnings;
-import org.rumbench.analysis.text.Units;
+import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.analysis.warning.Warning;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
@@ -55,7 +56,7 @@ public final class RunText {
     studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study, answer)));
     parts.add(wrap(String.join(" ", new RunFinding(record).conditions())));
     parts.add(RatioTable.render(new PairedFinding(record, answer.metrics())));
-    parts.add(SummaryTable.render(record));
+    parts.add(DetailText.render(record));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> parts.add(study(study, answer)));
     parts.add(CheckTable.render(record));
     return withSimulation(answered, paragraphs(parts), AnswerText::full);
@@ -90,8 +91,9 @@ public final class RunText {
     if (isSummary && answer.table().hasDesignsAcross()) {
       parts.add(wrapEach(Warning.lines(answer.warnings()).stream()));
     } else if (isSummary) {
-      RunRecord record = VariantCells.defaults(run.record());
-      parts.add(CellSummary.of(record).size() > MAX_SUMMARY_ROWS ? "" : SummaryTable.amplification(record));
+      Rivals rivals = answer.table().rivals();
+      boolean isLong = rivals.summaries().size() > MAX_SUMMARY_ROWS;
+      parts.add(isLong ? "" : DetailText.render(new DetailTables(rivals).amplification()));
       parts.add(wrapEach(Warning.lines(answer.warnings()).stream()));
       parts.add(wrapEach(Warning.details(answer.warnings()).stream()));
     }
@@ -204,7 +206,7 @@ public final class RunText {
     List<List<String>> columns = new ArrayList<>(List.of(headings));
     for (CellSummary summary : table.columns()) {
       List<String> column = new ArrayList<>(List.of(summary.pointName(), summary.design()));
-      table.rows().forEach(metric -> column.add(value(summary, metric)));
+      table.rows().forEach(metric -> column.add(ascii(DetailText.text(Value.alone(metric, summary))).strip()));
       if (columns.size() > 1 && columns.stream().mapToInt(RunText::width).sum() + width(column) > COLUMNS) {
         text.append(sideBySide(columns)).append('\n');
         columns.subList(1, columns.size()).clear();
@@ -212,18 +214,10 @@ public final class RunText {
       columns.add(column);
     }
     String warnings = Warnings.words(table.columns().stream()
-        .flatMap(summary -> table.rows().stream().filter(metric -> summary.estimate(metric).isPresent())
-            .flatMap(metric -> summary.doubts(metric).stream()))
+        .flatMap(summary -> table.rows().stream().map(metric -> Value.alone(metric, summary)))
+        .filter(Value::hasWarning).flatMap(value -> value.warnings().stream())
         .toList());
     return text + sideBySide(columns) + (warnings.isEmpty() ? "" : "* affected by a warning: " + warnings + "\n");
-  }
-
-  private static String value(CellSummary summary, Metric metric) {
-    int repeats = summary.measured().size();
-    return summary.estimate(metric)
-        .map(each -> Units.number(each.median()) + (summary.doubts(metric).isEmpty() ? "" : "*")
-            + (each.count() < repeats ? " (" + each.count() + " of " + repeats + ")" : ""))
-        .orElse("-");
   }
 
   private static int width(List<String> column) {
@@ -235,6 +229,16 @@ public final class RunText {
     return TextTable.render(IntStream.range(0, columns.getFirst().size())
         .mapToObj(row -> Stream.concat(columns.stream().map(column -> column.get(row)), Stream.of("")).toList())
         .filter(row -> !String.join("", row).isEmpty()).toList(), 1);
+  }
+
+  /// A response time with its unit.
+  static String time(long nanos) {
+    if (nanos < 1_000_000) {
+      return String.format(Locale.ROOT, "%.0f us", nanos / 1e3);
+    }
+    return nanos < 1_000_000_000
+        ? String.format(Locale.ROOT, "%.1f ms", nanos / 1e6)
+        : String.format(Locale.ROOT, "%.2f s", nanos / 1e9);
   }
 
   /// A paragraph in lines that fit the terminal.

@@ -101,7 +101,7 @@ class WorkloadCommandTest {
     String ending = execute(0, words);
 
     assertThat(execute(0, pasted(ending, "advise"))).contains("70 % read", "FORECAST").doesNotContain("read first");
-    assertThat(execute(0, pasted(ending, "results show"))).contains("write amp", "max op/s");
+    assertThat(execute(0, pasted(ending, "results show"))).contains("write amp", "Throughput and latency");
     execute(0, pasted(ending, "report"));
     assertThat(parent.resolve("run-figures")).isDirectoryRecursivelyContaining("glob:**.svg");
   }

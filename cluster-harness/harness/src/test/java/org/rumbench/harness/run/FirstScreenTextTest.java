@@ -37,7 +37,7 @@ class FirstScreenTextTest {
   void theSummaryAddsTheAmplificationTableAndTheCausesOfWarnings(@TempDir Path root) throws IOException {
     assertThat(RunText.summary(AnsweredRun.of(published("quickstart", root))))
         .containsSubsequence("\nno-op engine ", "write amp ", "too short to judge", "CPU contention:", "Simulated on")
-        .doesNotContain("+/-", "bitcask / leveled", "max op/s", "Why was it slow?");
+        .doesNotContain("+/-", "bitcask / leveled", "Throughput and latency", "Why was it slow?");
   }
 
   @Test

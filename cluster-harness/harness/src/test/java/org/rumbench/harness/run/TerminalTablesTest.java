@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.answer.DetailTables;
+import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Experiment;
 import org.rumbench.result.Goal;
@@ -40,24 +42,24 @@ class TerminalTablesTest {
   }
 
   @Test
-  void responseTimesOfOverloadedCellsStandInBrackets() throws IOException {
-    String table = SummaryTable.render(run(1));
-    assertThat(line(table, "leveled_r1")).doesNotContain("(");
-    assertThat(line(table, "tiered_r1")).containsPattern("(\\([0-9.]+ (us|ms|s)\\) +){4}");
-    assertThat(table.replace('\n', ' ')).contains("in brackets: latencies of an overloaded phase");
+  void anOverloadedCellHasNoResponseTimesAndSaysWhy() throws IOException {
+    String table = table(run(1), "Throughput and latency");
+
+    assertThat(table.lines()).filteredOn(line -> line.startsWith("leveled")).noneMatch(line -> line.contains("rate"));
+    assertThat(table).containsPattern("(?m)^tiered .* rate too high").contains("* OVERLOADED: tiered_r1");
   }
 
   @Test
   void theLegendSaysWhereThePeakCoversTheTimedPhases() throws IOException {
     Path run = RunArchive.unpack(Path.of("../../results/published/quickstart.zip"), root);
 
-    assertThat(SummaryTable.amplification(RunStore.load(run).record()).replace('\n', ' '))
+    assertThat(table(RunStore.load(run).record(), "Amplification").replace('\n', ' '))
         .contains("the peak covers all phases after loading;");
   }
 
   @Test
   void repeatsAreOneRowWithItsInterval() throws IOException {
-    String table = SummaryTable.render(run(7, false));
+    String table = table(run(7, false), "Throughput");
     assertThat(line(table, "leveled ")).containsPattern("[0-9,]+ \\([0-9,]+ to [0-9,]+\\)");
     assertThat(table).contains("with their 98.4 % interval").doesNotContainPattern("(?m)^leveled_r");
     assertThat(table.lines()).allMatch(line -> line.length() <= RunText.COLUMNS);
@@ -69,28 +71,27 @@ class TerminalTablesTest {
     List<Mark> failed = List.of(new Mark(MarkKind.FAILED, "planted"));
     List<Cell> cells =
         run.cells().stream().map(cell -> cell.id().equals("leveled_r3") ? cell.withMarks(failed) : cell).toList();
-    String table = SummaryTable.render(
+    String table = DetailText.render(
         RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells));
 
-    assertThat(line(table, "leveled ")).contains("[6 of 7]");
-    assertThat(line(SummaryTable.render(run), "leveled ")).doesNotContain(" of 7]");
+    assertThat(line(table, "leveled ")).contains(", 6 of 7 repeats)");
+    assertThat(line(DetailText.render(run), "leveled ")).doesNotContain(" of 7");
   }
 
   @Test
   void staleReadsHaveAColumnWhereThereAreAny() throws IOException {
-    String table = SummaryTable.render(run(1));
-    assertThat(line(table, "cell")).containsPattern("update p99 +stale reads");
-    assertThat(line(table, "leveled_r1")).containsPattern(" [01]\\.[0-9]+ %$");
+    String table = DetailText.render(run(1));
+    assertThat(table).containsPattern("not errors\n +stale reads.*\n +%.*\nleveled +[01]\\.[0-9]+");
     assertThat(table.replace('\n', ' ')).contains("missed a write").doesNotContain("without WAL");
   }
 
-  /// A phase by any name has its line, and no other phase stands in for `run`.
+  /// A phase by any name has its table, and no other phase stands in for `run`.
   @Test
-  void phasesHaveLinesOfTheirOwnName() throws IOException {
-    String table = SummaryTable.render(RunFixture.withPhase(run(1), "rush"));
-    assertThat(line(table, "leveled_r1  rush")).containsPattern("rush +[0-9,]+( +[0-9.]+ (us|ms)){8}$");
-    assertThat(line(table, "leveled_r1 ")).as("only the CPU time").containsOnlyOnce(" us").doesNotContain(" ms");
-    assertThat(SummaryTable.render(run(2, false))).doesNotContain("cell       phase");
+  void phasesHaveTablesOfTheirOwnName() throws IOException {
+    RunRecord run = RunFixture.withPhase(run(1), "rush");
+    assertThat(line(table(run, "Phase rush"), "leveled")).matches("leveled +[0-9,]+( +[0-9.]+){8}");
+    assertThat(table(run, "Throughput")).contains("CPU per op").doesNotContain("p99");
+    assertThat(DetailText.render(run(2, false))).doesNotContain("Phase ");
   }
 
   @Test
@@ -113,17 +114,23 @@ class TerminalTablesTest {
     assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
     assertThat(text).containsOnlyOnce("\nGoals: 2 met").contains("memory: peak of a node", "per key", "Data: ")
         .containsOnlyOnce("* DISTURBED: leveled_r1, tiered_r1");
-    assertThat(line(text, "leveled_r1")).matches("leveled_r1 +[0-9,]+\\* +[0-9]+ us\\*[^*]+");
+    assertThat(line(text.substring(text.indexOf("Throughput and latency")), "leveled"))
+        .matches("leveled +[0-9,]+\\* +[0-9.]+\\*[^*]+");
   }
 
   @Test
   void showsEveryHeadlineMetricOfTheExperiment() throws IOException {
     RunRecord run = run(1);
     Experiment of = run.experiment();
-    String text = SummaryTable.render(new RunRecord(1, run.id(), run.provenance(), new Experiment(of.name(), "", "",
+    String text = DetailText.render(new RunRecord(1, run.id(), run.provenance(), new Experiment(of.name(), "", "",
         of.designs(), of.sweepKeys(), 1, null, null, List.of("engine-write", "filters-probed"), List.of(), ""),
         run.floor(), run.cells(), ""));
-    assertThat(text).containsPattern("cell +filters-probed *\nleveled_r1 +2\\.00").doesNotContain("engine-write");
+    assertThat(text).containsPattern("filters-probed *\n.*\nleveled .* 2\n").doesNotContain("engine-write");
+  }
+
+  private static String table(RunRecord run, String title) {
+    return new DetailTables(new Rivals(run, Rivals.Kind.NONE)).all().stream()
+        .filter(each -> each.title().startsWith(title)).map(DetailText::render).findFirst().orElseThrow();
   }
 
   private static String line(String table, String begin) {

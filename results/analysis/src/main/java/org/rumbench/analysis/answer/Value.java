@@ -3,6 +3,8 @@ package org.rumbench.analysis.answer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
@@ -28,10 +30,11 @@ import org.rumbench.result.MarkKind;
 /// @param verdicts those against its rivals
 /// @param warnings those that cast doubt on it
 /// @param absence  why it is missing; null if it is not
+/// @param repeats  how many repeats the design has at the point; the estimate may rest on fewer
 /// @param isOfBaseline whether its rival is a baseline
 public record Value(
     Metric metric, String point, String design, Estimate estimate, Placing placing, List<PairVerdict> verdicts,
-    List<MarkKind> warnings, @Nullable Absence absence, boolean isOfBaseline) {
+    List<MarkKind> warnings, @Nullable Absence absence, int repeats, boolean isOfBaseline) {
   private static final Estimate NO_ESTIMATE = new Estimate(Double.NaN, null, null, 1);
 
   /// The value of a design among its rivals.
@@ -39,19 +42,20 @@ public record Value(
     CellSummary source = rivals.source(metric, own);
     Value alone = alone(metric, source);
     return new Value(metric, own.pointName(), own.design(), alone.estimate, rivals.placing(metric, source),
-        rivals.verdicts(metric, source), alone.warnings, alone.absence, rivals.hasBaselines());
+        rivals.verdicts(metric, source), alone.warnings, alone.absence, alone.repeats, rivals.hasBaselines());
   }
 
   /// The same for a place that shows no verdict.
   public static Value alone(Metric metric, CellSummary own) {
     Optional<Estimate> estimate = Uncertainty.of(metric, own);
     return new Value(metric, own.pointName(), own.design(), estimate.orElse(NO_ESTIMATE), Placing.NONE, List.of(),
-        own.doubts(metric), estimate.isPresent() ? null : MissingValue.reason(metric, own), false);
+        own.doubts(metric), estimate.isPresent() ? null : MissingValue.reason(metric, own),
+        own.cells().size(), false);
   }
 
   /// That of a design which has no cell at a point.
   public static Value notRun(Metric metric, String point, String design) {
-    return new Value(metric, point, design, NO_ESTIMATE, Placing.NONE, List.of(), List.of(), Absence.NOT_RUN, false);
+    return new Value(metric, point, design, NO_ESTIMATE, Placing.NONE, List.of(), List.of(), Absence.NOT_RUN, 0, false);
   }
 
   /// The no-op engine's latency, if it ran at the point and the rate of these designs.
@@ -64,7 +68,7 @@ public record Value(
     List<MarkKind> warnings =
         floor.warnings(OfferedRate.phaseOf(metric)).stream().map(Mark::kind).filter(Warnings::isDoubt).toList();
     return measured.stream().mapToObj(value -> new Value(metric, point, ValueTable.FLOOR_NAME,
-        new Estimate(value, null, null, 1), Placing.NONE, List.of(), warnings, null, false)).findFirst();
+        new Estimate(value, null, null, 1), Placing.NONE, List.of(), warnings, null, 1, false)).findFirst();
   }
 
   /// The verdict on how a design's value changes from one point to another.
@@ -74,7 +78,7 @@ public record Value(
 
   /// The same value under another name of its point.
   Value at(String name) {
-    return new Value(metric, name, design, estimate, placing, verdicts, warnings, absence, isOfBaseline);
+    return new Value(metric, name, design, estimate, placing, verdicts, warnings, absence, repeats, isOfBaseline);
   }
 
   public boolean isPresent() {
@@ -112,6 +116,16 @@ public record Value(
   /// The same with its interval.
   public String withInterval() {
     return (number() + " " + Uncertainty.text(estimate)).strip();
+  }
+
+  /// What its repeats say beside the median: `1.20 to 1.45`, and `6 of 7 repeats` if not all count. Empty for one.
+  public String spread() {
+    if (!isPresent() || repeats == 1) {
+      return "";
+    }
+    String count = estimate.count() < repeats ? estimate.count() + " of " + repeats + " repeats" : "";
+    return Stream.of(Uncertainty.ends(estimate), count).filter(text -> !text.isEmpty())
+        .collect(Collectors.joining(", "));
   }
 
   /// The number for a table that has no room for verdicts: flagged if it is not compared, and with its ratio to a

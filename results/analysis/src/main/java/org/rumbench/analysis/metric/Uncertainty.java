@@ -23,6 +23,16 @@ public final class Uncertainty {
         .orElse(estimate));
   }
 
+  /// `1.20 to 1.45`, or `±0` if the ends are equal; empty without ends.
+  public static String ends(Estimate estimate) {
+    Double low = estimate.low();
+    Double high = estimate.high();
+    if (low == null || high == null) {
+      return "";
+    }
+    return low.equals(high) ? "±0" : Units.number(low) + " to " + Units.number(high);
+  }
+
   /// `±0.03` if that gives both ends to the last digit of the value, or else `(2.90 to 5.80)`; empty without ends.
   public static String text(Estimate estimate) {
     Double low = estimate.low();
