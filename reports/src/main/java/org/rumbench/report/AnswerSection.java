@@ -9,6 +9,7 @@ import org.rumbench.analysis.answer.NextStep;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.RunFinding;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.Subtitle;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.answer.Unfinished;
 import org.rumbench.analysis.answer.ValueTable;
@@ -161,7 +162,7 @@ final class AnswerSection {
     TableFigure figure = new TableFigure(answer.table());
     String question = view.run().experiment().question();
     String legend = answer.table().legend(TableFigure.MARK);
-    String caption = legend + " " + TableExport.conditions(whole, answer);
+    String caption = legend + " " + new Subtitle(view.run()).ofTable() + " " + TableExport.conditions(whole, answer);
     view.figures().keep("table", question + " " + legend, view.conditionsOfAll(), TableFigure.SLIDE, List.of(),
         width -> figure.slide(question, caption, width), null);
     view.figures().markLastAsAnswer();

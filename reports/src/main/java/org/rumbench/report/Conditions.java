@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import org.rumbench.analysis.answer.Subtitle;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.PreparedMetrics;
 import org.rumbench.analysis.statistics.MedianInterval;
@@ -28,9 +29,7 @@ final class Conditions {
   }
 
   private String sentences(List<Cell> cells) {
-    return new Subtitle(run, cells).sentences() + preparation(cells) + " Rumbench run " + run.id()
-        + (cells.stream().anyMatch(Cell::hasEmulatedDisk) ? ", on an emulated disk" : "")
-        + (cells.stream().anyMatch(Cell::isSimulated) ? ", simulated." : ".");
+    return new Subtitle(run, cells).sentences() + preparation(cells) + " Rumbench run " + run.id() + ".";
   }
 
   private String preparation(List<Cell> cells) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.answer.PairedFinding;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.Subtitle;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.statistics.MedianInterval;
 import org.rumbench.analysis.whatif.WhatIf;

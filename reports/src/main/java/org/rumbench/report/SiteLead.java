@@ -12,6 +12,7 @@ import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.Subtitle;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Text;

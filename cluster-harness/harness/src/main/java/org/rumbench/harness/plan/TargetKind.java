@@ -7,7 +7,7 @@ import org.rumbench.harness.UserException;
 
 /// What a value of the setting `target` has and can do.
 public enum TargetKind {
-  ENGINE("a single engine", Integer.MAX_VALUE),
+  ENGINE("one engine without a cluster", Integer.MAX_VALUE),
   EMBEDDED("a cluster", 128),
   PROCESSES("a cluster with one JVM per node", 32),
   SIMULATED("a simulated cluster", 512),

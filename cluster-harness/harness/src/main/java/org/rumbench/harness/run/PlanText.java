@@ -19,7 +19,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.recorded.PlanWords;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.EmptyStore;
@@ -30,13 +29,10 @@ import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
-import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.StudyPlan;
-import org.rumbench.harness.plan.TargetKind;
-import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.harness.plan.check.EqualTerms;
 import org.rumbench.harness.plan.check.WorkloadWords;
@@ -46,13 +42,13 @@ import org.rumbench.harness.plan.method.MethodChoice;
 import org.rumbench.harness.plan.method.PhaseLength;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.planner.PlannedRun;
 import org.rumbench.harness.plan.sizing.AutoMemory;
 import org.rumbench.harness.plan.sizing.ClientThreadSettings;
 import org.rumbench.harness.plan.sizing.Concurrency;
 import org.rumbench.harness.plan.sizing.DirectReads;
 import org.rumbench.harness.plan.sizing.ExternalEngines;
 import org.rumbench.harness.plan.sizing.Turns;
-import org.rumbench.harness.plan.store.DeviceSettings;
 import org.rumbench.harness.plan.store.Emulation;
 import org.rumbench.harness.plan.store.MemoryBudget;
 import org.rumbench.harness.plan.store.NodeHosts;
@@ -69,15 +65,14 @@ import org.rumbench.result.PlannedTrace;
 import org.rumbench.result.Steadiness;
 import org.rumbench.result.StoreRole;
 import org.rumbench.result.VariantCells;
-import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
 
 /// What a run is going to do, in words: printed by `--plan --details` and in its report. The lines name no
 /// directories.
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
-      "(experiment|designs|sweep|workload|deletes|records|target|memory|concurrency|prepared stores|cells|time|disk)"
-          + ": |simulation: |JIT compiler|notice|warning|assumptions|no turns: ");
+      "(experiment|designs|sweep|workload|deletes|records|target|memory|concurrency|prepared stores|order|time|disk)"
+          + ": |simulation: |JIT compiler|notice|warning|assumptions");
 
   /// Less disk space is worth a line only for prepared stores.
   private static final double LARGE_BYTES = 1e9;
@@ -86,7 +81,7 @@ public final class PlanText {
 
   /// Those of the [#lines] that `--plan` prints: what is measured, for how long, and every notice and warning.
   static List<String> outline(List<String> lines) {
-    return lines.stream().filter(line -> OUTLINE.matcher(line).lookingAt()).map(PlanWords::plain).toList();
+    return lines.stream().filter(line -> OUTLINE.matcher(line).lookingAt()).toList();
   }
 
   /// The lines, each a name, a colon and a text.
@@ -114,7 +109,7 @@ public final class PlanText {
         + (plan.experiment().question().isEmpty() ? "" : ". " + plan.experiment().question()));
     lines.add("designs: " + String.join(", ", plan.designs()));
     SweepText.of(plan).ifPresent(lines::add);
-    add(lines, plan, "workload", cell -> workload(cell.configuration()));
+    add(lines, plan, "workload", cell -> String.join("; ", SetupWords.workload(cell)));
     add(lines, plan, "trace", TraceText::identity);
     add(lines, plan, "import", TraceText::importNotes);
     add(lines, plan, "warning of the import", TraceText::warnings);
@@ -124,10 +119,11 @@ public final class PlanText {
     add(lines, plan, "scans", OperationText::scans);
     add(lines, plan, "deletes", OperationText::deletes);
     add(lines, plan, "keys", OperationText::keys);
-    add(lines, plan, "records",
-        cell -> TraceSettings.isOn(cell.configuration()) ? TraceText.records(cell) : records(cell.configuration()));
+    add(lines, plan, "records", SetupWords::records);
+    add(lines, plan, "values", SetupWords::fields);
     add(lines, plan, "largest record", TraceText::largestRecord);
-    add(lines, plan, "target", cell -> target(cell.configuration()));
+    add(lines, plan, "target", cell -> String.join(", ", SetupWords.target(cell)));
+    add(lines, plan, "storage", SetupWords::usualStorage);
     add(lines, plan, "concurrency",
         cell -> plan.showsTimings() || Concurrency.THREADS.isOn(cell.configuration()) ? ConcurrencyText.of(cell) : "");
     List<String> unbound = ExternalEngines.notBoundByBudget(plan.cells());
@@ -175,18 +171,19 @@ public final class PlanText {
     SequencedMap<String, Set<String>> variants = variants(whole);
     variants.forEach((design, labels) -> lines.add("variants of " + design + ": " + String.join("; ", labels)));
     List<Turns.Group> groups = Turns.groups(whole.withoutAgeing().cells());
-    lines.add(String.format(Locale.ROOT, "cells: %d, %s: %s%s, %s, %s", whole.cells().size(),
-        order(whole, groups, batches), counted(plan.designs().size(), "design"),
+    lines.add(String.format(Locale.ROOT, "cells: %d, for %s%s, %s, %s", whole.cells().size(),
+        counted(plan.designs().size(), "design"),
         variants.isEmpty() ? "" : " and " + counted(variants.values().stream().mapToInt(Set::size).sum(), "variant"),
         counted(points, "point") + (whole.withoutAgeing().cells().size() < whole.cells().size() ? " and ageing" : ""),
         (isEven(plan, points) ? "" : "up to ") + counted(plan.base().longOf("run.repeats"), "repeat")));
+    lines.add("order: " + order(whole, groups, batches));
     if (groups.stream().anyMatch(Turns.Group::isInTurns)) {
       lines.add("turns: disturbed rounds are replaced, which may make a phase up to 1.5 times as long");
     }
     // Counts do not drift with the machine, so a run without timings loses nothing.
     if (whole.showsTimings() || Turns.SETTING.in(whole.base()).equals(Turns.ON)) {
       groups.stream().map(Turns.Group::obstacle).filter(obstacle -> !obstacle.isEmpty()).distinct()
-          .forEach(obstacle -> lines.add("no turns: " + obstacle));
+          .forEach(obstacle -> lines.add("notice: not measured alternately: " + obstacle));
     }
     UntimedCells untimed = new UntimedCells(whole);
     whole.cells().stream().flatMap(cell -> untimed.obstacle(cell).stream()).distinct()
@@ -215,8 +212,8 @@ public final class PlanText {
   }
 
   /// What an answer and a resume need from the [#lines]. `history` has the notices of a rerun and of resumes.
-  static PlanFacts facts(ExperimentPlan whole, List<String> history) {
-    ExperimentPlan plan = whole.defaults().withoutAgeing();
+  static PlanFacts facts(PlannedRun run, List<String> history) {
+    ExperimentPlan plan = run.plan().defaults().withoutAgeing();
     boolean hasSerialWrites =
         plan.cells().stream().anyMatch(cell -> ClientThreadSettings.haveSerialRocksdbWrites(cell, plan.designs()));
     List<PlannedTrace> traces = plan.cells().stream()
@@ -225,7 +222,7 @@ public final class PlanText {
         .distinct().toList();
     List<ImportWarning> warnings = pointsByText(plan, TraceText::warnings).entrySet().stream()
         .map(each -> new ImportWarning(each.getValue(), each.getKey())).toList();
-    return new PlanFacts(hasSerialWrites, traces, warnings, history);
+    return new PlanFacts(hasSerialWrites, traces, warnings, history, SetupWords.of(run));
   }
 
   /// A line for each derived setting, with its value and the reason.
@@ -273,7 +270,7 @@ public final class PlanText {
       int width = batches.stream().filter(Batch::isSimulated).mapToInt(Batch::width).max().orElse(1);
       return width > 1 ? "simulated ones " + width + " at a time" : "one after another";
     }
-    return inTurns == groups.size() ? "in turns" : "some in turns";
+    return inTurns == groups.size() ? "alternately" : "some alternately";
   }
 
   private interface Words {
@@ -319,57 +316,6 @@ public final class PlanText {
     return sweep.entrySet().stream().filter(entry -> keys.contains(entry.getKey()))
         .map(entry -> entry.getKey().equals(org.rumbench.result.Goal.POINT) ? entry.getValue() : entry.toString())
         .collect(Collectors.joining(" "));
-  }
-
-  private static String workload(Configuration configuration) {
-    WorkloadSpec spec = WorkloadSettings.workload(configuration);
-    String absent = spec.absentShare() == 0 ? "" : ", " + percent(spec.absentShare()) + " of the reads for absent keys";
-    String mix = StudyPlan.ownPhase(configuration).map(StudyPlan.OwnPhase::operations)
-        .orElse(spec.name() + (WorkloadWords.isModified(configuration) ? ", modified: " : ": ") + mix(spec.mix()));
-    return spec.replay() != null ? mix : mix + absent + "; " + WorkloadWords.keys(spec.requests())
-        + (spec.mix().update() == 0 || spec.isUpdateReading() ? "" : "; blind updates")
-        + (spec.ttlMillis() == 0 ? "" : "; TTL " + spec.ttlMillis() / 1_000 + " s");
-  }
-
-  private static String records(Configuration configuration) {
-    WorkloadSpec spec = WorkloadSettings.workload(configuration);
-    RecordShape shape = spec.shape();
-    double nodesPerCopy = MemoryBudget.nodesPerCopy(configuration);
-    return String.format(Locale.ROOT, "%,d loaded%s, %s of %s%,d bytes each%s; %s with keys%s", spec.insertCount(),
-        spec.insertCount() == spec.records() ? "" : String.format(Locale.ROOT, " of %,d", spec.records()),
-        counted(shape.fieldCount(), "field"), shape.isConstant() ? "" : "up to ", shape.fieldBytes(),
-        shape.isConstant() ? "" : String.format(Locale.ROOT, ", %,d per value on average", shape.meanValueBytes()),
-        Units.dataSize((double) spec.loadedBytes()),
-        nodesPerCopy == 1 ? "" : ", " + Units.dataSize(spec.loadedBytes() / nodesPerCopy) + " per node");
-  }
-
-  private static String target(Configuration configuration) {
-    String durability = ", " + configuration.text("durability") + " writes, " + (DeviceSettings.isOn(configuration)
-        ? (Emulation.isOn(configuration) ? "emulated" : "modelled") + " device " + DeviceSettings.name(configuration)
-        : "storage " + configuration.text("storage"));
-    TargetKind kind = configuration.target();
-    return kind.isExternal()
-        ? configuration.text("target") + ", " + cluster(configuration) + ", " + configuration.text("durability") + " writes"
-        : kind.title + (kind.isBare() ? clients(configuration) : ", " + cluster(configuration)) + durability;
-  }
-
-  private static String clients(Configuration configuration) {
-    return ClientThreadSettings.areOn(configuration)
-        ? ", " + ClientThreadSettings.COUNT.in(configuration) + " client threads"
-        : "";
-  }
-
-  private static String cluster(Configuration configuration) {
-    return counted(configuration.longOf("cluster.nodes"), "node") + ", N=" + configuration.text("cluster.replicas")
-        + " R=" + configuration.text("cluster.readQuorum") + " W=" + configuration.text("cluster.writeQuorum")
-        + (configuration.text("cluster.quorum").equals("sloppy") ? ", sloppy quorums" : "")
-        + (TopologySettings.hasDataCentres(configuration)
-            ? ", " + counted(configuration.longOf(TopologySettings.DATA_CENTRES), "data centre") : "")
-        + (Levels.isPerDataCentre(configuration) ? ", " + configuration.text(Levels.KEY) : "")
-        + (Levels.isStrong(configuration) ? ", linearizable" : "")
-        + (StoreKeys.READ_POLICY.in(configuration).equals(StoreKeys.READ_POLICY.defaultText())
-            ? "" : ", read policy " + StoreKeys.READ_POLICY.in(configuration))
-        + (configuration.booleanOf("cluster.session") ? ", in a session" : "");
   }
 
   private static String preparedStores(PlannedCell ageing) {
@@ -532,7 +478,7 @@ public final class PlanText {
     return plan.cells().stream().filter(cell -> cell.repeat() == last).map(PlannedCell::sweep).distinct().count() == points;
   }
 
-  private static String counted(long count, String word) {
+  static String counted(long count, String word) {
     return String.format(Locale.ROOT, "%,d %s%s", count, word, count == 1 ? "" : "s");
   }
 }

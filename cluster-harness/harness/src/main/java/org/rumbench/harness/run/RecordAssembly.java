@@ -60,7 +60,7 @@ final class RecordAssembly {
     this.hosts = List.copyOf(hosts);
     this.plan = run.plan();
     this.planLines = PlanText.lines(plan);
-    this.planFacts = PlanText.facts(plan, notices);
+    this.planFacts = PlanText.facts(run, notices);
     this.labels = plan.labels();
     this.id = id;
     this.machine = machine;

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.rumbench.analysis.answer.DetailTables;
 import org.rumbench.analysis.answer.NextStep;
 import org.rumbench.analysis.answer.PairedFinding;
 import org.rumbench.analysis.answer.RunAnswer;
@@ -25,6 +26,7 @@ import org.rumbench.analysis.metric.MetricCatalogue;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.analysis.warning.Warning;
+import org.rumbench.report.Subtitle;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
 import org.rumbench.result.VariantCells;
@@ -126,7 +128,8 @@ public final class RunText {
     ValueTable table = answer.table();
     String lead = wrapEach(answer.sentences().stream()) + WhatIfText.advisedLines(run);
     if (isBrief && table.hasDesignsAcross()) {
-      String caption = (table.legend("[ ]") + " " + answer.details()).strip();
+      String system = new Subtitle(table.rivals().run()).ofSystem();
+      String caption = (table.legend("[ ]") + " " + system + " " + answer.details()).strip();
       return List.of(lead, AnswerText.byWorkload(table), wrapEach(Stream.of(caption)));
     }
     return List.of(

@@ -43,6 +43,10 @@ final class TableNotes {
     List<Cell> cells = table.rivals().run().cells().stream().filter(Cell::isComplete).toList();
     boolean hasLoad = cells.stream().anyMatch(WorkloadTable::isLoadAlone);
     List<String> notes = new ArrayList<>(List.of("Lower is better unless stated."));
+    if (metrics.stream().anyMatch(Metric::isTimed)
+        && cells.stream().noneMatch(cell -> cell.isSimulated() || cell.hasEmulatedDisk())) {
+      notes.add("Times are measured.");
+    }
     if (cells.stream().anyMatch(AgedStore::isPrepared)) {
       notes.add("The amplification of " + (hasLoad ? "" : "the load and of ") + "overwrites comes from the prepared "
           + "stores: one engine per design, without the cluster. It does not hold for inserts into an aged store.");

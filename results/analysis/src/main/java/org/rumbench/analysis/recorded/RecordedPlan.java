@@ -13,6 +13,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Goal;
 import org.rumbench.result.ImportWarning;
 import org.rumbench.result.PlanFacts;
+import org.rumbench.result.PlannedSetup;
 import org.rumbench.result.PlannedTrace;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.VariantCells;
@@ -28,6 +29,9 @@ public final class RecordedPlan {
       Pattern.compile("trace(?: at (?<points>.+))?: [^:]+ format, (?<operations>[0-9,]+) operations on .*");
   private static final Pattern IMPORT_WARNING =
       Pattern.compile("warning of the import(?: at (?<points>.+?))?: (?<text>.*)", Pattern.DOTALL);
+  private static final Pattern NAMED = Pattern.compile("[a-z]+(?: at (?<points>.+?))?: (?<text>.*)");
+  /// An option of the disk or of an engine on the command line, unless it names a file.
+  private static final Pattern SETTING = Pattern.compile(" --set '?((?:device|engine)\\.[\\w.*-]+=[\\w.]+)'?(?= |$)");
   private static final Pattern HISTORY = Pattern.compile("notice: (resumed|rerun of) ");
 
   private RecordedPlan() {}
@@ -43,7 +47,37 @@ public final class RecordedPlan {
         lines.stream().anyMatch(line -> line.endsWith(SERIAL_WRITES)),
         traces(run, lines),
         importWarnings(lines),
-        lines.stream().filter(line -> HISTORY.matcher(line).lookingAt()).toList());
+        lines.stream().filter(line -> HISTORY.matcher(line).lookingAt()).toList(), null);
+  }
+
+  /// The conditions of the points of some cells; empty unless the plan gives those of each.
+  public static List<PlannedSetup> setups(RunRecord run, List<Cell> cells) {
+    List<SortedMap<String, String>> points = cells.stream().map(RecordedPlan::point).distinct().toList();
+    List<PlannedSetup> stored = Optional.ofNullable(run.experiment().planFacts()).map(PlanFacts::setups).orElse(null);
+    List<PlannedSetup> setups = stored == null
+        ? points.stream().map(point -> setup(run, point)).toList()
+        : stored.stream().filter(setup -> points.contains(setup.sweep())).toList();
+    return setups.size() == points.size() ? setups : List.of();
+  }
+
+  private static PlannedSetup setup(RunRecord run, SortedMap<String, String> point) {
+    List<String> settings =
+        SETTING.matcher(run.provenance().commandLine()).results().map(found -> found.group(1)).toList();
+    return new PlannedSetup(point, clauses(text(run, "workload", point), "; "), text(run, "records", point),
+        clauses(text(run, "target", point), ", "), settings);
+  }
+
+  /// Empty if no line of that name holds at the point.
+  private static String text(RunRecord run, String name, SortedMap<String, String> point) {
+    return Objects.requireNonNullElse(run.experiment().plan(), List.<String>of()).stream()
+        .filter(line -> line.startsWith(name)).map(NAMED::matcher).filter(Matcher::matches)
+        .filter(line -> line.group("points") == null || isAmong(point, line.group("points")))
+        .map(line -> PlanWords.plain(name + ": " + line.group("text")).substring(name.length() + 2))
+        .findFirst().orElse("");
+  }
+
+  private static List<String> clauses(String text, String separator) {
+    return text.isEmpty() ? List.of() : List.of(text.split(separator, -1));
   }
 
   private static List<PlannedTrace> traces(RunRecord run, List<String> lines) {

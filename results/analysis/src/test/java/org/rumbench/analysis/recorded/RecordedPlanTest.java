@@ -17,7 +17,7 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
 class RecordedPlanTest {
-  private static final PlanFacts NONE = new PlanFacts(false, List.of(), List.of(), List.of());
+  private static final PlanFacts NONE = new PlanFacts(false, List.of(), List.of(), List.of(), null);
   private static final List<String> HISTORY =
       List.of("notice: rerun of first", "notice: resumed at noon with 1 of 2 cells finished");
   /// In the wording of the releases that stored no facts.

@@ -72,6 +72,16 @@ public final class WorkloadWords {
     return isLetter(WorkloadSettings.workload(settings)) && !isModified(settings);
   }
 
+  /// The name of a workload with its operations: `YCSB A (50 % read, 50 % update)`, or `my.properties: 100 % read`.
+  public static String named(Configuration settings, String operations) {
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
+    if (!isLetter(spec)) {
+      return spec.name() + ": " + operations;
+    }
+    String letter = spec.name().toUpperCase(Locale.ROOT);
+    return (isModified(settings) ? "Modified " : "YCSB ") + letter + " (" + operations + ")";
+  }
+
   /// `YCSB D`, `D with uniform keys`, `a modified D`, or the name of a file.
   public static String title(Configuration settings) {
     WorkloadSpec spec = WorkloadSettings.workload(settings);

@@ -1,15 +1,16 @@
-package org.rumbench.report;
+package org.rumbench.analysis.answer;
 
+import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
@@ -17,41 +18,51 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
-import org.rumbench.analysis.recorded.PlanWords;
+import org.rumbench.analysis.recorded.RecordedPlan;
+import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Names;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerSection;
-import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
+import org.rumbench.result.PlannedSetup;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.Workload;
 
 /// What ran, in words: workload, data, memory and nodes. It stands below a report's question, and in the caption of
-/// each exported figure.
+/// each exported table and figure.
 ///
-/// What all points share is said as the plan said it. What differs between them is a range.
-final class Subtitle {
+/// It speaks only of the given cells. What their points share is said once, and then what differs between them.
+public final class Subtitle {
+  /// More groups of points than this are not named.
+  private static final int MAX_GROUPS = 3;
+  private static final int MAX_CLAUSES = 8;
+
   private final RunRecord run;
   private final List<Cell> cells;
+  private final List<PlannedSetup> setups;
+  private final Map<Map<String, String>, String> pointNames = new LinkedHashMap<>();
   private final Optional<Metric> budget;
   /// Whether the cells only aged a store for others, of which alone the plan speaks.
   private final boolean isOfAgeing;
   private final boolean isOfAllPoints;
 
-  Subtitle(RunRecord run) {
+  public Subtitle(RunRecord run) {
     this(run, run.cells());
   }
 
   /// Of some cells of the run.
-  Subtitle(RunRecord run, List<Cell> drawn) {
+  public Subtitle(RunRecord run, List<Cell> drawn) {
     this.run = run;
     this.isOfAgeing = !drawn.isEmpty() && drawn.stream().allMatch(AgedStore::isAgeing)
         && run.cells().stream().anyMatch(AgedStore::isPrepared);
     this.cells = isOfAgeing ? drawn : workloadCells(drawn);
     this.isOfAllPoints = points(cells).containsAll(points(workloadCells(run.cells())));
+    this.setups = isOfAgeing ? List.of() : RecordedPlan.setups(run, cells);
+    CellSummary.of(run).stream().filter(each -> !AgedStore.isAgeing(each.shown()))
+        .forEach(each -> pointNames.put(each.sweep(), each.pointName()));
     this.budget = MetricCatalogue.of(run).stream().filter(metric -> metric.key().equals("memory.budget")).findFirst();
   }
 
@@ -64,64 +75,88 @@ final class Subtitle {
   }
 
   /// The line of a page.
-  String line() {
-    return String.join(" · ", parts());
+  public String line() {
+    return String.join(" · ", parts(true));
   }
 
-  /// The same for a caption.
-  String sentences() {
-    return parts().stream().map(part -> Character.toUpperCase(part.charAt(0)) + part.substring(1) + ".")
+  /// The same for the caption of a figure.
+  public String sentences() {
+    return sentences(parts(true));
+  }
+
+  /// The same for a table, whose notes say whether updates are blind.
+  public String ofTable() {
+    return sentences(parts(false));
+  }
+
+  /// Only the cluster and the changed settings, for a table whose rows name the workloads.
+  public String ofSystem() {
+    return sentences(Stream.of(target(), settings()).filter(part -> !part.isEmpty()).toList());
+  }
+
+  private static String sentences(List<String> parts) {
+    return parts.stream().map(part -> Character.toUpperCase(part.charAt(0)) + part.substring(1) + ".")
         .collect(Collectors.joining(" "));
   }
 
-  private List<String> parts() {
+  private List<String> parts(boolean namesBlindUpdates) {
     if (isOfAgeing) {
       return List.of("100 % overwrites, unsynced, which aged the store", records(), memory(), targets());
     }
-    return Stream.of(planned("workload").orElseGet(this::workloads) + ownMixes(),
-        planned("records").orElseGet(this::records), memory(),
-        planned("target").orElseGet(this::targets), chosenPoints()).filter(part -> !part.isEmpty()).toList();
+    List<String> planned = setups.stream().map(PlannedSetup::records).distinct().toList();
+    String records = planned.size() == 1 && !planned.getFirst().isEmpty() ? planned.getFirst() : records();
+    return Stream.of(workload(namesBlindUpdates) + ownMixes(), records, memory(), target(), settings(), chosenPoints())
+        .filter(part -> !part.isEmpty()).toList();
   }
 
-  /// The plan's line of that name, if one holds for all points.
-  private Optional<String> planned(String name) {
-    return plan().filter(line -> line.startsWith(name + ": ")).findFirst().map(line -> plain(name, line));
-  }
-
-  private Stream<String> plan() {
-    return Objects.requireNonNullElse(run.experiment().plan(), List.<String>of()).stream();
-  }
-
-  private static String plain(String name, String line) {
-    return PlanWords.plain(name + line.substring(line.indexOf(": "))).substring(name.length() + 2);
-  }
-
-  private String workloads() {
-    List<String> mixes = plan().filter(line -> line.startsWith("workload at "))
-        .map(line -> plain("workload", line)).distinct().toList();
+  private String workload(boolean namesBlindUpdates) {
     List<String> specs = cells.stream().map(cell -> cell.workload().spec()).distinct().sorted()
         .map(spec -> spec.matches("[a-f]") ? "YCSB " + spec.toUpperCase(Locale.ROOT) : spec).toList();
-    if (mixes.size() == 1 || (mixes.size() > 1 && specs.size() == 1 && isOfAllPoints)) {
-      return mixes.getFirst() + (mixes.size() == 1 ? "" : ", at the first point");
+    if (specs.size() == 1 && isPlanned(PlannedSetup::workload)) {
+      return described(setup -> setup.workload().stream()
+          .filter(clause -> namesBlindUpdates || !clause.equals(PlannedSetup.BLIND_UPDATES)).toList(), "; ");
     }
-    return specs.isEmpty()
-        ? ""
-        : "based on " + Names.list(specs).replaceAll("(?<=[A-F](,| and) )YCSB ", "") + countedMix();
+    return specs.isEmpty() ? "" : "based on " + Names.list(specs).replaceAll("(?<=[A-F](,| and) )YCSB ", "");
   }
 
-  /// The operations of one point among several, because the plan's line on it cannot be told from the others.
-  private String countedMix() {
-    Map<String, Long> counts = cells.stream().flatMap(cell -> cell.phases().stream()).filter(Phase::isMeasured)
-        .flatMap(phase -> phase.operations().stream()).filter(count -> count.successful() > 0)
-        .collect(Collectors.toMap(OperationCount::operation, OperationCount::successful, Long::sum, TreeMap::new));
-    double total = counts.values().stream().mapToLong(Long::longValue).sum();
-    if (isOfAllPoints || points(cells).size() > 1 || counts.isEmpty()) {
-      return "";
+  private String target() {
+    return isPlanned(PlannedSetup::target) ? described(PlannedSetup::target, ", ") : targets();
+  }
+
+  private String settings() {
+    String settings = described(PlannedSetup::settings, ", ");
+    return settings.isEmpty() ? "" : "settings: " + settings;
+  }
+
+  private boolean isPlanned(Function<PlannedSetup, List<String>> clauses) {
+    return !setups.isEmpty() && setups.stream().map(clauses).noneMatch(List::isEmpty);
+  }
+
+  /// The clauses that all points share, and then the others with the points at which they hold.
+  private String described(Function<PlannedSetup, List<String>> clauses, String separator) {
+    Map<Boolean, List<String>> byShared = setups.stream().map(clauses).flatMap(List::stream).distinct()
+        .collect(Collectors.partitioningBy(
+            clause -> setups.stream().allMatch(setup -> clauses.apply(setup).contains(clause))));
+    List<String> differing = byShared.getOrDefault(false, List.of());
+    Map<String, List<PlannedSetup>> groups = Groups.grouped(setups,
+        setup -> clauses.apply(setup).stream().filter(differing::contains).collect(Collectors.joining(", ")));
+    groups.remove("");
+    List<String> parts = new ArrayList<>(List.of(String.join(separator, byShared.getOrDefault(true, List.of()))));
+    if (groups.size() <= MAX_GROUPS) {
+      groups.forEach((own, points) -> parts.add(own + " for " + names(points)));
+    } else {
+      List<String> first = differing.stream().limit(MAX_CLAUSES).toList();
+      parts.add("depending on the point, " + String.join(", ", first) + (first.equals(differing) ? "" : " and more"));
     }
-    return counts.entrySet().stream()
-        .map(each -> Units.number(Math.rint(1e4 * each.getValue() / total) / 100) + " % "
-            + each.getKey().toLowerCase(Locale.ROOT).replace('_', '-'))
-        .collect(Collectors.joining(", ", ", with ", " counted"));
+    return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+  }
+
+  /// A label may have commas, and is then quoted.
+  private String names(List<PlannedSetup> points) {
+    return points.size() > Names.MAX_NAMED
+        ? points.size() + " of " + setups.size() + " points"
+        : Names.list(points.stream().map(point -> pointNames.getOrDefault(point.sweep(), ""))
+            .map(name -> name.contains(",") ? "'" + name + "'" : name).toList());
   }
 
   /// The phases that do not run the workload's operations.
@@ -155,6 +190,7 @@ final class Subtitle {
         .orElseGet(() -> setting(cell, "memory.budgetMiB"));
   }
 
+  /// What the cells themselves say, for a record whose plan does not.
   private String targets() {
     List<Cell> clusters = cells.stream().filter(cell -> !cell.target().equals("engine")).toList();
     String single = clusters.size() < cells.size() ? "one engine without a cluster" : "";
@@ -163,7 +199,7 @@ final class Subtitle {
     }
     String nodes = range(clusters.stream().mapToDouble(this::nodes), Units::number);
     return (clusters.stream().allMatch(Cell::isSimulated) ? "a simulated cluster, " : "a cluster, ")
-        + nodes + (nodes.equals("1") ? " node" : " nodes") + quorums(clusters)
+        + nodes + (nodes.equals("1") ? " node" : " nodes")
         + (single.isEmpty() ? "" : ", or " + single);
   }
 
@@ -176,25 +212,14 @@ final class Subtitle {
         : (double) windows.stream().filter(windows.getFirst()::equals).count();
   }
 
-  /// Empty if they may differ between the points.
-  private String quorums(List<Cell> clusters) {
-    boolean isUnknown = run.provenance().points() == null && run.provenance().configuration().entrySet().stream()
-        .anyMatch(each -> each.getKey().matches("(point|alias)\\..*") && each.getValue().contains("cluster."));
-    List<String> quorums = clusters.stream()
-        .map(cell -> String.format(Locale.ROOT, ", N=%.0f R=%.0f W=%.0f", setting(cell, "cluster.replicas"),
-            setting(cell, "cluster.readQuorum"), setting(cell, "cluster.writeQuorum")))
-        .distinct().toList();
-    return isUnknown || quorums.size() > 1 || quorums.getFirst().contains("=0")
-        ? ""
-        : PlanWords.plain(quorums.getFirst());
-  }
-
   /// The question may name more points than were run or drawn.
   private String chosenPoints() {
     Set<Map<String, String>> points = points(cells);
-    List<String> names = CellSummary.of(run).stream().filter(each -> !AgedStore.isAgeing(each.shown()))
-        .filter(each -> isOfAllPoints || points.contains(each.sweep()))
-        .map(CellSummary::pointName).distinct().toList();
+    List<String> names = pointNames.entrySet().stream().filter(each -> isOfAllPoints || points.contains(each.getKey()))
+        .map(Map.Entry::getValue).toList();
+    if (names.size() == 1 && workload(true).contains(names.getFirst())) {
+      return "";
+    }
     boolean areChosen = !isOfAllPoints || !run.provenance().configuration().getOrDefault("points", "").isBlank();
     return areChosen && !names.isEmpty() && names.size() <= Names.MAX_NAMED ? "only " + String.join(", ", names) : "";
   }
@@ -202,7 +227,7 @@ final class Subtitle {
   /// 0 unless it is a number.
   private double setting(Cell cell, String key) {
     String text = run.provenance().configurationAt(cell.sweep()).getOrDefault(key, "");
-    return SweepSection.isNumber(text) ? Double.parseDouble(text) : 0;
+    return text.matches("[0-9]+(\\.[0-9]+)?") ? Double.parseDouble(text) : 0;
   }
 
   private String range(ToDoubleFunction<Workload> value, DoubleFunction<String> format) {

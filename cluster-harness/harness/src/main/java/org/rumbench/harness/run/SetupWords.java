@@ -1,0 +1,172 @@
+package org.rumbench.harness.run;
+
+import static org.rumbench.harness.plan.check.WorkloadWords.mix;
+import static org.rumbench.harness.plan.check.WorkloadWords.percent;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.rumbench.analysis.text.Units;
+import org.rumbench.harness.machine.Redaction;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.KeyNames;
+import org.rumbench.harness.plan.Levels;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.TargetKind;
+import org.rumbench.harness.plan.TopologySettings;
+import org.rumbench.harness.plan.catalogue.LocalSettings;
+import org.rumbench.harness.plan.check.WorkloadWords;
+import org.rumbench.harness.plan.engines.Plugins;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.planner.CommandSweep;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.planner.PlannedRun;
+import org.rumbench.harness.plan.sizing.ClientThreadSettings;
+import org.rumbench.harness.plan.sizing.ClusterSize;
+import org.rumbench.harness.plan.store.DeviceSettings;
+import org.rumbench.harness.plan.store.Emulation;
+import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.plan.store.StoreKeys;
+import org.rumbench.harness.plan.workload.TraceSettings;
+import org.rumbench.harness.plan.workload.WorkloadSettings;
+import org.rumbench.result.Goal;
+import org.rumbench.result.PlannedSetup;
+import org.rumbench.workload.RecordShape;
+import org.rumbench.workload.WorkloadSpec;
+
+/// Words the conditions of a cell once, for the lines of its plan and for the captions of its results.
+final class SetupWords {
+  /// The settings that other words state, and those that only say where or how often a run takes place.
+  private static final Set<String> STATED = Set.of("engines", KeyNames.POINTS, KeyNames.TARGET, "durability",
+      DeviceSettings.KEY, WorkloadSettings.SPEC, TraceSettings.KEY, WorkloadSettings.RECORDS,
+      WorkloadSettings.RECORD_COUNT, WorkloadSettings.DATA_BYTES.name(), WorkloadSettings.ZIPF.name(),
+      WorkloadSettings.DISTRIBUTION, WorkloadSettings.REQUEST_DISTRIBUTION, KeyNames.YCSB_PREFIX + "fieldcount",
+      KeyNames.YCSB_PREFIX + "fieldlength", StoreKeys.NODES.name(), ClusterSize.REPLICAS, Levels.READ, Levels.WRITE,
+      Levels.KEY, StoreKeys.READ_POLICY.name(), MemoryBudget.KEY, "run.rate", "run.repeats", "data.dir", Plugins.PATH);
+  /// The prefixes of the settings that describe the system, as opposed to the method.
+  private static final List<String> OF_SYSTEM = List.of("device.", "cluster.", KeyNames.ENGINE_PREFIX);
+  /// These are the defaults, and so no condition worth a caption.
+  private static final Set<String> USUAL_STORAGE = Set.of("channel", "direct-reads");
+
+  private SetupWords() {}
+
+  /// The setup of each point.
+  static List<PlannedSetup> of(PlannedRun run) {
+    ExperimentPlan plan = run.plan().defaults().withoutAgeing();
+    LocalSettings local = new LocalSettings(plan.experiment());
+    Map<SortedMap<String, String>, PlannedSetup> setups = new LinkedHashMap<>();
+    for (PlannedCell cell : plan.cells()) {
+      setups.computeIfAbsent(cell.sweep(), sweep -> new PlannedSetup(sweep, workload(cell), records(cell),
+          target(cell), settings(plan.experiment(), run.given(), sweep, local)));
+    }
+    return List.copyOf(setups.values());
+  }
+
+  private static List<String> settings(
+      ExperimentFile file, Map<String, String> given, SortedMap<String, String> sweep, LocalSettings local) {
+    SortedMap<String, String> changed = new TreeMap<>();
+    file.points().stream().filter(point -> point.name().equals(sweep.get(Goal.POINT)))
+        .forEach(point -> changed.putAll(file.expanded(point.settings())));
+    changed.keySet().removeIf(key -> OF_SYSTEM.stream().noneMatch(key::startsWith));
+    file.expanded(given).forEach((key, text) -> changed.put(KeyNames.keyOf(key), text));
+    changed.keySet().removeIf(key -> STATED.contains(key) || key.startsWith(CommandSweep.PREFIX)
+        || WorkloadSettings.operationOf(key).isPresent() || Redaction.isSecret(key));
+    return changed.entrySet().stream()
+        .map(each -> each.getKey() + "=" + local.stored(each.getKey(), each.getValue())).toList();
+  }
+
+  static List<String> workload(PlannedCell cell) {
+    Configuration settings = cell.configuration();
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
+    String absent = spec.absentShare() == 0 || spec.replay() != null
+        ? ""
+        : ", " + percent(spec.absentShare()) + " of the reads for absent keys";
+    String operations = StudyPlan.ownPhase(settings).map(own -> own.operations() + absent)
+        .orElse(WorkloadWords.named(settings, mix(spec.mix()) + absent));
+    if (spec.replay() != null) {
+      return List.of(operations);
+    }
+    return clauses(operations, WorkloadWords.keys(spec.requests()),
+        spec.mix().update() == 0 || spec.isUpdateReading() ? "" : PlannedSetup.BLIND_UPDATES,
+        spec.ttlMillis() == 0 ? "" : "TTL " + spec.ttlMillis() / 1_000 + " s");
+  }
+
+  static String records(PlannedCell cell) {
+    Configuration settings = cell.configuration();
+    if (TraceSettings.isOn(settings)) {
+      return TraceText.records(cell);
+    }
+    WorkloadSpec spec = WorkloadSettings.workload(settings);
+    double nodesPerCopy = MemoryBudget.nodesPerCopy(settings);
+    return String.format(Locale.ROOT, "%,d%s records of %,d B%s; %s with keys%s", spec.insertCount(),
+        spec.insertCount() == spec.records() ? "" : String.format(Locale.ROOT, " of %,d", spec.records()),
+        spec.shape().meanValueBytes(), spec.shape().isConstant() ? "" : " on average",
+        Units.dataSize((double) spec.loadedBytes()),
+        nodesPerCopy == 1 ? "" : ", " + Units.dataSize(spec.loadedBytes() / nodesPerCopy) + " per node");
+  }
+
+  /// Empty for a trace.
+  static String fields(PlannedCell cell) {
+    if (TraceSettings.isOn(cell.configuration())) {
+      return "";
+    }
+    RecordShape shape = WorkloadSettings.workload(cell.configuration()).shape();
+    return String.format(Locale.ROOT, "%s of %s%,d bytes", PlanText.counted(shape.fieldCount(), "field"),
+        shape.isConstant() ? "" : "up to ", shape.fieldBytes());
+  }
+
+  static List<String> target(PlannedCell cell) {
+    Configuration settings = cell.configuration();
+    TargetKind kind = settings.target();
+    List<String> clauses = new ArrayList<>();
+    clauses.add(kind.isExternal() ? settings.text(KeyNames.TARGET) : kind.title);
+    if (!kind.isBare()) {
+      clauses.addAll(cluster(settings));
+    } else if (ClientThreadSettings.areOn(settings)) {
+      clauses.add(ClientThreadSettings.COUNT.in(settings) + " client threads");
+    }
+    String durability = settings.text("durability");
+    clauses.add(durability.equals("buffered") ? "no fsync per write" : durability + " writes");
+    if (!kind.isExternal() && DeviceSettings.isOn(settings)) {
+      clauses.add((Emulation.isOn(settings) ? "emulated" : "modelled") + " device " + DeviceSettings.name(settings));
+    } else if (!kind.isExternal() && !USUAL_STORAGE.contains(settings.text("storage"))) {
+      clauses.add("storage " + settings.text("storage"));
+    }
+    return clauses;
+  }
+
+  /// Empty unless it is one of the usual kinds, which [#target] leaves out.
+  static String usualStorage(PlannedCell cell) {
+    Configuration settings = cell.configuration();
+    boolean hasFiles = !settings.target().isExternal() && !DeviceSettings.isOn(settings);
+    return hasFiles && USUAL_STORAGE.contains(settings.text("storage")) ? settings.text("storage") : "";
+  }
+
+  private static List<String> cluster(Configuration settings) {
+    String readPolicy = StoreKeys.READ_POLICY.in(settings);
+    return clauses(
+        PlanText.counted(StoreKeys.NODES.in(settings), "node"),
+        "replication factor " + settings.text(ClusterSize.REPLICAS),
+        "read quorum " + settings.text(Levels.READ),
+        "write quorum " + settings.text(Levels.WRITE),
+        settings.text("cluster.quorum").equals("sloppy") ? "sloppy quorums" : "",
+        TopologySettings.hasDataCentres(settings)
+            ? PlanText.counted(settings.longOf(TopologySettings.DATA_CENTRES), "data centre")
+            : "",
+        Levels.isPerDataCentre(settings) ? settings.text(Levels.KEY) : "",
+        Levels.isStrong(settings) ? "linearizable" : "",
+        readPolicy.equals(StoreKeys.READ_POLICY.defaultText()) ? "" : "read policy " + readPolicy,
+        settings.booleanOf("cluster.session") ? "in a session" : "");
+  }
+
+  private static List<String> clauses(String... texts) {
+    return Stream.of(texts).filter(text -> !text.isEmpty()).toList();
+  }
+}
