@@ -11,6 +11,7 @@ import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.rumbench.analysis.answer.Value;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
@@ -42,11 +43,16 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   private static final int MOST_LINES = 16;
   private static final double BUDGET_TOLERANCE = 0.05;
 
-  /// Cards without a warning come first.
-  static AnswerCards of(View view, List<Metric> asked, Rivals rivals) {
+  /// Cards without a warning come first. Their values have the rivals of the `answer`.
+  static AnswerCards of(View view, List<Metric> asked, ValueTable answer) {
+    Rivals rivals = answer.rivals();
     List<Metric> metrics = asked.stream().filter(metric -> !repeatsBudget(view, metric))
         .sorted(Comparator.comparing(metric -> isInDoubt(view, metric)))
         .toList();
+    List<Metric> inOrder = asked.stream().filter(metrics::contains).toList();
+    if (answer.hasDesignsAcross()) {
+      return GridCards.of(view, inOrder, answer);
+    }
     if (rivals.points().size() == 1) {
       return bars(view, metrics, rivals);
     }
@@ -64,8 +70,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     if (areNamed && view.designs().size() == 1) {
       return bars(view, metrics, rivals);
     }
-    List<Metric> inOrder = asked.stream().filter(metrics::contains).toList();
-    return areNamed ? GridCards.of(view, inOrder, rivals) : curves(view, metrics);
+    return areNamed ? GridCards.of(view, inOrder, answer) : curves(view, metrics);
   }
 
   private static boolean isInDoubt(View view, Metric metric) {

@@ -74,8 +74,8 @@ final class AnswerSection {
     List<Metric> rest = Stream.concat(answer.metrics().stream(), Headlines.of(view.run()).stream()).distinct()
         .filter(metric -> !charted.contains(metric) && (view.run().experiment().showsTimings() || !metric.isTimed()))
         .toList();
-    AnswerCards cards = AnswerCards.of(view, charted, answer.table().rivals());
-    AnswerCards others = AnswerCards.of(view, rest, answer.table().rivals());
+    AnswerCards cards = AnswerCards.of(view, charted, answer.table());
+    AnswerCards others = AnswerCards.of(view, rest, answer.table());
     AnswerCards ratios = RatioCards.ofTurns(view, answer.metrics());
 
     String chart = figure(view, answer, cards);
@@ -99,13 +99,8 @@ final class AnswerSection {
           ? width -> Legend.above(picture(cards, answer).draw(width), cards.legend())
           : view.figures().last(), String.join(" ", finding.conditions()), isChartFirst, Optional.empty());
     }
-    Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> {
-      view.figures().keep("card " + metric.key(), view.conditionsOf(List.of(metric)),
-          WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card, each.table());
-      if (!isByWorkload && answer.chart() == null && answer.metrics().contains(metric)) {
-        view.figures().markLastAsAnswer();
-      }
-    }));
+    Stream.of(cards, others).flatMap(each -> each.cards().keySet().stream())
+        .forEach(metric -> keepCard(view, answer, metric));
     String question = view.run().experiment().question();
     String ofCards = view.conditionsOf(cards.cards().keySet());
     if (cards.cards().size() > 1 && isOfRates(answer)) {
@@ -141,6 +136,17 @@ final class AnswerSection {
                 + Warning.line(new RunWarnings(view.run(), rest).ofMarks()))));
   }
 
+  /// Registers the card of one metric, with the data of that metric alone.
+  private static void keepCard(View view, RunAnswer answer, Metric metric) {
+    AnswerCards alone = AnswerCards.of(view, List.of(metric), answer.table());
+    view.figures().keep("card " + metric.key(), view.conditionsOf(List.of(metric)),
+        WarningLegend.append(alone.legend(), view.summaries(), List.of(metric)), alone.cards().firstEntry().getValue(),
+        alone.table());
+    if (answer.chart() == null && answer.metrics().contains(metric)) {
+      view.figures().markLastAsAnswer();
+    }
+  }
+
   private static String html(NextStep step) {
     String place = step.isResume() ? " (outside results/runs, give the run's directory instead of its name)" : "";
     return "<p class=\"note next\">%s <code>%s</code>%s</p>\n"
@@ -165,7 +171,7 @@ final class AnswerSection {
     String caption = legend + " " + new Subtitle(view.run()).ofTable() + " " + TableExport.conditions(whole, answer);
     view.figures().keep("table", question + " " + legend, view.conditionsOfAll(), TableFigure.SLIDE, List.of(),
         width -> figure.slide(question, caption, width), null);
-    view.figures().markLastAsAnswer();
+    view.figures().markLastAsSlide();
     return keepScreen(view, heading, answer, width -> figure.draw(width, 0), legend, false, Optional.empty());
   }
 

@@ -9,6 +9,9 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import org.rumbench.analysis.answer.Value;
+import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.answer.ValueTable.Field;
+import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
@@ -42,14 +45,17 @@ final class GridCards {
     this.rivals = rivals;
   }
 
-  static AnswerCards of(View view, List<Metric> metrics, Rivals rivals) {
-    GridCards grids = new GridCards(view, rivals);
+  static AnswerCards of(View view, List<Metric> metrics, ValueTable answer) {
+    GridCards grids = new GridCards(view, answer.rivals());
     Table table = AnswerCards.medians();
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     for (Metric metric : metrics) {
-      if (view.summaries().stream().anyMatch(summary -> summary.estimate(metric).isPresent())) {
-        cards.put(metric, new GridCard(
-            Headlines.title(metric), AnswerCards.unit(view, metric), view.designs(), grids.rows(metric, table)));
+      List<Row> rows =
+          answer.hasDesignsAcross() && answer.metrics().contains(metric) ? answer.rowsOf(metric) : grids.rows(metric);
+      if (rows.stream().flatMap(row -> row.fields().stream()).anyMatch(field -> !field.isEmpty())) {
+        cards.put(metric, new GridCard(Headlines.title(metric), AnswerCards.unit(view, metric), view.designs(),
+            rows.stream().map(grids::row).toList()));
+        rows.forEach(row -> row.fields().forEach(field -> AnswerCards.addMedian(table, field.first())));
       }
     }
     return new AnswerCards(cards, List.of(), table);
@@ -62,9 +68,9 @@ final class GridCards {
         : "Ratios are to the best compared value of each row, and a darker shade is worse; " + MARKS;
   }
 
-  /// Omits the points at which the metric does not apply, or repeats an earlier row. Adds the others to `data`.
-  private List<GridCard.Row> rows(Metric metric, Table data) {
-    List<GridCard.Row> rows = new ArrayList<>();
+  /// Omits the points at which the metric does not apply, or repeats an earlier row.
+  private List<Row> rows(Metric metric) {
+    List<Row> rows = new ArrayList<>();
     for (SortedMap<String, String> point : view.points()) {
       List<Value> values = view.designs().stream().map(design -> value(metric, design, point)).toList();
       boolean isEmpty = values.stream().noneMatch(Value::isPresent);
@@ -73,9 +79,8 @@ final class GridCards {
       if (!isOmitted && values.stream().map(Value::absence).anyMatch(each -> each == null || each.isUnexpected())) {
         boolean hasOneRate = !OfferedRate.suffix(view.summaries(), metric).isEmpty();
         String rate = hasOneRate ? "" : OfferedRate.suffix(view.at(point), metric);
-        rows.add(new GridCard.Row(view.label(point) + operation(metric, point) + rate,
-            values.stream().map(value -> entry(value, values)).toList()));
-        values.forEach(value -> AnswerCards.addMedian(data, value));
+        String name = view.label(point) + operation(metric, point) + rate;
+        rows.add(new Row("", name, "", values.stream().map(Field::of).toList(), ""));
       }
     }
     return rows;
@@ -113,6 +118,11 @@ final class GridCards {
     return view.at(point).stream().flatMap(each -> each.shown().phase(Phase.RUN).stream())
         .flatMap(phase -> phase.response(group.operations(), 0).stream()).findFirst()
         .map(latency -> OPERATIONS.get(latency.operation())).map(name -> ", " + name).orElse("");
+  }
+
+  private GridCard.Row row(Row row) {
+    List<Value> values = row.fields().stream().map(Field::first).toList();
+    return new GridCard.Row(row.name(), values.stream().map(value -> entry(value, values)).toList());
   }
 
   private GridCard.Entry entry(Value value, List<Value> row) {

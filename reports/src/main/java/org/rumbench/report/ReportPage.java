@@ -123,7 +123,7 @@ public final class ReportPage {
     Figures figures = drawn(run, studies);
     SequencedMap<String, String> files = figures.files(column);
     files.putAll(figures.companions());
-    return new Export(files, figures.answer());
+    return new Export(files, figures.answer(column));
   }
 
   /// The wanted figures as HTML for a [ManualPage], by file name.

@@ -2,18 +2,16 @@ package org.rumbench.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.RunFinding;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.Subtitle;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.answer.Unfinished;
 import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
-import org.rumbench.analysis.answer.ValueTable.Column;
 import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.warning.Warning;
 import org.rumbench.analysis.whatif.WhatIf;
@@ -30,9 +28,6 @@ public enum TableExport {
 
   private static final List<String> CSV_HEADER =
       List.of("table", "metric", "unit", "row", "point", "design", "value", "verdict", "warning", "conditions");
-  private static final Map<Character, String> LATEX_SIGNS = Map.of('\\', "\\textbackslash{}",
-      '~', "\\textasciitilde{}", '^', "\\textasciicircum{}", '<', "\\textless{}", '>', "\\textgreater{}",
-      '|', "\\textbar{}", '×', "$\\times$", 'µ', "$\\mu$", '[', "{[}", '*', "{*}");
 
   private record Captioned(String title, ValueTable table, String conditions) {
     String caption() {
@@ -44,7 +39,7 @@ public enum TableExport {
   public String of(StoredRun stored, List<StudyView> studies) {
     RunRecord run = VariantCells.defaults(stored.record());
     RunAnswer answer = WhatIf.answer(stored.record(), studies);
-    String conditions = new Subtitle(run).sentences() + " " + conditions(stored.record(), answer);
+    String conditions = new Subtitle(run).ofTable() + " " + conditions(stored.record(), answer);
     List<Captioned> tables = new ArrayList<>();
     tables.add(new Captioned(run.experiment().question(), answer.table(), conditions));
     TailSimulation.of(stored).filter(TailSimulation::hasTable).ifPresent(simulation -> tables.add(new Captioned(
@@ -69,64 +64,38 @@ public enum TableExport {
   }
 
   private static String markdown(Captioned captioned) {
-    List<List<String>> lines = lines(captioned.table, TableExport::inMarkdown, value -> "**" + value + "**");
-    int names = lines.getFirst().size() - captioned.table.columns().size();
-    StringBuilder text = new StringBuilder(inMarkdown(captioned.title)).append("\n\n");
-    for (int index = 0; index < lines.size(); index++) {
-      text.append("| ").append(String.join(" | ", lines.get(index))).append(" |\n");
-      if (index == 0) {
-        text.append("|---".repeat(names)).append("|--:".repeat(captioned.table.columns().size())).append("|\n");
+    ValueTable table = captioned.table;
+    boolean hasGroups = table.rows().stream().anyMatch(row -> !row.group().isEmpty());
+    String names = hasGroups ? "|  |  | " : "|  | ";
+    StringBuilder text = new StringBuilder(inMarkdown(captioned.title)).append("\n\n")
+        .append(markdownRow(names, table.columns().stream().map(column -> inMarkdown(column.text()))))
+        .append("|---".repeat(hasGroups ? 2 : 1)).append("|--:".repeat(table.columns().size())).append("|\n");
+    for (List<Row> group : table.groups().values()) {
+      // The title of a group precedes its first row, in a column of its own.
+      String title = inMarkdown(group.getFirst().group());
+      for (Row row : group) {
+        text.append(markdownRow((hasGroups ? "| " + title + " | " : "| ") + inMarkdown(name(table, row)) + " | ",
+            row.fields().stream().map(field -> field.text(TableExport::inMarkdown, value -> "**" + value + "**"))));
+        title = "";
       }
     }
     return text + "\n" + inMarkdown(captioned.caption().strip()) + "\n";
+  }
+
+  private static String markdownRow(String names, Stream<String> fields) {
+    return fields.collect(Collectors.joining(" | ", names, " |\n"));
   }
 
   private static String inMarkdown(String text) {
     return text.replaceAll("\\s+", " ").replaceAll("[\\\\`*_\\[\\]<>|~&$#]", "\\\\$0");
   }
 
-  /// The headings and the rows. The title of a group precedes its first row, in a column of its own.
-  private static List<List<String>> lines(ValueTable table, UnaryOperator<String> escape, UnaryOperator<String> mark) {
-    List<List<String>> lines = new ArrayList<>();
-    lines.add(Stream.concat(Stream.of("", ""), table.columns().stream().map(Column::text).map(escape)).toList());
-    for (List<Row> group : table.groups().values()) {
-      String title = group.getFirst().group();
-      for (Row row : group) {
-        lines.add(Stream.concat(Stream.of(title, name(table, row)).map(escape),
-            row.fields().stream().map(field -> field.text(escape, mark))).toList());
-        title = "";
-      }
-    }
-    boolean hasTitles = table.rows().stream().anyMatch(row -> !row.group().isEmpty());
-    return hasTitles ? lines : lines.stream().map(line -> line.subList(1, line.size())).toList();
-  }
-
   private static String name(ValueTable table, Row row) {
     return row.label().isEmpty() ? row.name() : row.name() + ", " + table.labelTitle() + ": " + row.label();
   }
 
-  /// Needs no package. The title of a group has a line of its own, so that the table fits a page's width.
   private static String latex(Captioned captioned) {
-    int columns = captioned.table.columns().size();
-    StringBuilder text = new StringBuilder("\\begin{table}\n\\centering\\small\n")
-        .append("\\caption{").append(inLatex(captioned.title + " " + captioned.caption().strip())).append("}\n")
-        .append("\\begin{tabular}{l").append("r".repeat(columns)).append("}\n\\hline\n");
-    for (List<String> line : lines(captioned.table, TableExport::inLatex, value -> "\\textbf{" + value + "}")) {
-      int name = line.size() - columns - 1;
-      if (name > 0 && !line.getFirst().isEmpty()) {
-        text.append("\\hline\n\\multicolumn{%s}{l}{\\emph{%s}} \\\\\n".formatted(columns + 1, line.getFirst()));
-      }
-      text.append(String.join(" & ", line.subList(name, line.size()))).append(" \\\\\n");
-    }
-    return text + "\\hline\n\\end{tabular}\n\\end{table}\n";
-  }
-
-  private static String inLatex(String text) {
-    StringBuilder escaped = new StringBuilder();
-    for (char sign : text.replaceAll("\\s+", " ").toCharArray()) {
-      escaped.append(LATEX_SIGNS.getOrDefault(sign, ("&%$#_{}".indexOf(sign) >= 0 ? "\\" : "") + sign));
-    }
-    return escaped.toString();
+    return new LatexTable(captioned.title, captioned.table.withDesignsAcross(), captioned.caption().strip()).text();
   }
 
   /// A line for each value, unrounded. Only the first line has the conditions.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ public final class Figures {
   private final SequencedMap<String, Export> exports = new LinkedHashMap<>();
   private final List<String> answer = new ArrayList<>();
   private final String whiskers;
+  private @Nullable String slide;
   private int count;
 
   /// `whiskers` is a sentence for the captions of charts that do not explain their own.
@@ -36,12 +38,19 @@ public final class Figures {
 
   /// Returns a full-width figure.
   public String wide(String title, String conditions, List<Key> legend, Chart drawing, Table data) {
-    return figure(title, conditions, "", WIDE, legend, drawing, data);
+    return wide(title, title, conditions, legend, drawing, data);
+  }
+
+  /// The same with a file name that is made from `name`.
+  public String wide(String name, String title, String conditions, List<Key> legend, Chart drawing, Table data) {
+    Export export = new Export(caption(title, conditions, legend, drawing), WIDE, legend, drawing, data);
+    return figure(name, title, "", export);
   }
 
   /// Returns a figure of half the width; `style` says which design it is of, and may be empty.
   public String half(String title, String conditions, String style, List<Key> legend, Chart drawing, Table data) {
-    return figure(title, conditions, style, HALF, legend, drawing, data);
+    Export export = new Export(caption(title, conditions, legend, drawing), HALF, legend, drawing, data);
+    return figure(title, title, style, export);
   }
 
   /// Returns a full-width figure that does not show its title, and is no file of its own.
@@ -50,12 +59,11 @@ public final class Figures {
         + data(fileName(title.replace(";", "")), caption(title, conditions, legend, drawing), data) + "</figure>\n";
   }
 
-  private String figure(
-      String title, String conditions, String style, double width, List<Key> legend, Chart drawing, Table data) {
-    String caption = caption(title, conditions, legend, drawing);
-    String name = keep(title, new Export(caption, width, legend, drawing, data));
+  private String figure(String name, String title, String style, Export export) {
+    String file = keep(name, export);
     return "<figure" + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">\n<figcaption>" + Text.escape(title)
-        + "</figcaption>\n" + drawings(drawing, legend, width) + data(name, caption, data) + "</figure>\n";
+        + "</figcaption>\n" + drawings(export.drawing, export.legend, export.width)
+        + data(file, export.caption, Objects.requireNonNull(export.data)) + "</figure>\n";
   }
 
   private String drawings(Chart drawing, List<Key> legend, double width) {
@@ -122,9 +130,14 @@ public final class Figures {
     answer.add(exports.lastEntry().getKey());
   }
 
-  /// The file names of those few.
-  public List<String> answer() {
-    return List.copyOf(answer);
+  /// Lets the chart that was registered last stand for those few, except in a printed column, which it would not fit.
+  public void markLastAsSlide() {
+    slide = exports.lastEntry().getKey();
+  }
+
+  /// The file names of the answer.
+  public List<String> answer(@Nullable ColumnWidth column) {
+    return slide != null && column == null ? List.of(slide) : List.copyOf(answer);
   }
 
   /// The chart that was registered last, with its legend.

@@ -3,6 +3,7 @@ package org.rumbench.analysis.answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -80,7 +81,7 @@ public record ValueTable(
   public record Field(List<Value> values, String form) {
     static final Field BLANK = new Field(List.of(), "-");
 
-    static Field of(Value value) {
+    public static Field of(Value value) {
       return new Field(List.of(value), "%s");
     }
 
@@ -119,12 +120,18 @@ public record ValueTable(
     }
   }
 
-  static ValueTable empty(Rivals rivals) {
+  /// No table, for an answer that still has rivals.
+  public static ValueTable empty(Rivals rivals) {
     return new ValueTable(rivals, List.of(), Orientation.METRICS_ACROSS, List.of(), List.of(), List.of(), "");
   }
 
   ValueTable withNotes(List<String> others) {
     return new ValueTable(rivals, metrics, orientation, columns, rows, others, labelTitle);
+  }
+
+  /// This table with the designs as its columns.
+  public ValueTable withDesignsAcross() {
+    return hasDesignsAcross() ? this : new Transposition(this).table();
   }
 
   /// The part of a table with the designs across that has the columns from `from` up to `to`.
@@ -150,6 +157,15 @@ public record ValueTable(
   /// The rows by the title of their group.
   public Map<String, List<Row>> groups() {
     return Groups.grouped(rows, Row::group);
+  }
+
+  /// The rows of a table with the designs across that show one of its metrics, with the values of that metric alone.
+  public List<Row> rowsOf(Metric metric) {
+    Set<Metric> shown = WorkloadTable.withLoad(metric);
+    return rows.stream()
+        .map(row -> new Row("", row.name, "", row.fields.stream().flatMap(field -> field.values.stream())
+            .filter(value -> shown.contains(value.metric())).map(Field::of).toList(), ""))
+        .filter(row -> !row.fields.isEmpty()).toList();
   }
 
   /// The values that are present, row by row.

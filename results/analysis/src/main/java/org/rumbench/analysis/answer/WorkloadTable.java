@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.rumbench.analysis.answer.ValueTable.Column;
 import org.rumbench.analysis.answer.ValueTable.Field;
@@ -83,6 +84,11 @@ final class WorkloadTable {
 
   static boolean isLoadAlone(Cell cell) {
     return cell.isComplete() && cell.phases().stream().allMatch(phase -> phase.name().equals(Phase.LOAD));
+  }
+
+  /// The metric, and the one that stands for it in the row of the load.
+  static Set<Metric> withLoad(Metric metric) {
+    return Set.copyOf(List.of(metric, OF_LOAD.getOrDefault(metric, metric)));
   }
 
   static boolean isOfLoad(Metric metric) {
