@@ -19,27 +19,43 @@ for (const use of document.querySelectorAll("figure use")) {
   use.replaceWith(copy);
 }
 
-// Designs that are not chosen leave the charts. Their names stay, struck through.
+// Designs that are not chosen leave the charts. Their names stay, struck through. A report has one choice for all its
+// charts. On other pages, whose charts come from several runs, each chart has its own.
 const designs = document.querySelector(".designs");
-const hiddenDesigns = () => [...document.querySelectorAll(".designs input:not(:checked)")];
-if (designs) {
-  const style = document.head.appendChild(document.createElement("style"));
-  const apply = () => {
-    style.textContent = hiddenDesigns().map(({ value }) => `
-      figure.${value}, svg .${value}:not(.keyname, .name) { display: none }
-      svg text.${value} { text-decoration: line-through }`).join("");
-  };
-  designs.hidden = false;
-  designs.addEventListener("change", apply);
+const boxesByFigure = new Map();
+const hiddenDesigns = (figure) =>
+  (boxesByFigure.get(figure) ?? []).filter((box) => !box.checked && figure.querySelector("svg ." + box.value));
+{
+  const designOf = (element) => [...element.classList].find((name) => /^d\d+$/.test(name));
+  const ownBoxes = (figure) => [...Map.groupBy(figure.querySelectorAll(".keyname"), designOf)]
+    .filter(([value]) => value)
+    .map(([value, [key]]) => ({ checked: true, value, name: key.textContent }));
+  for (const figure of document.querySelectorAll("figure")) {
+    boxesByFigure.set(figure, designs ? [...designs.querySelectorAll("input")] : ownBoxes(figure));
+  }
+  const values = new Set([...boxesByFigure.values()].flat().map((box) => box.value));
+  document.head.appendChild(document.createElement("style")).textContent = [...values].map((value) => `
+    figure.${value}[data-hidden~=${value}], [data-hidden~=${value}] svg .${value}:not(.keyname, .name) { display: none }
+    [data-hidden~=${value}] svg text.${value} { text-decoration: line-through }`).join("");
+  const apply = () => boxesByFigure.forEach((boxes, figure) => {
+    figure.dataset.hidden = boxes.filter((box) => !box.checked).map((box) => box.value).join(" ");
+  });
+  designs?.removeAttribute("hidden");
+  designs?.addEventListener("change", apply);
   // After a reload, the browser restores the boxes without an event.
   addEventListener("pageshow", apply);
   // A click on a name in a legend does the same.
-  for (const box of designs.querySelectorAll("input")) {
-    for (const name of document.querySelectorAll(".keyname." + box.value)) {
-      name.classList.add("toggle");
-      name.addEventListener("click", () => box.click());
+  boxesByFigure.forEach((boxes, figure) => {
+    for (const box of boxes) {
+      for (const name of figure.querySelectorAll(".keyname." + box.value)) {
+        name.classList.add("toggle");
+        name.addEventListener("click", () => {
+          box.checked = !box.checked;
+          apply();
+        });
+      }
     }
-  }
+  });
 }
 
 // A link to a folded section opens it, below the bar of sections.

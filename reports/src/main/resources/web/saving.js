@@ -42,10 +42,10 @@
     const seen = [...figure.querySelectorAll("svg")].find((each) => each.getClientRects().length);
     const svg = seen.cloneNode(true);
     const { width, height } = seen.viewBox.baseVal;
-    const hidden = hiddenDesigns().filter((box) => svg.querySelector("." + box.value));
+    const hidden = hiddenDesigns(figure);
     for (const box of hidden) svg.querySelectorAll("." + box.value).forEach((each) => each.remove());
     svg.querySelectorAll("[transform^=matrix] > .line").forEach(unsqueeze);
-    const names = hidden.map((box) => box.parentNode.textContent.trim()).join(", ");
+    const names = hidden.map((box) => box.name).join(", ");
     const font = "12px " + getComputedStyle(seen.querySelector("text")).fontFamily;
     const lines = wrapped(caption + (names && ` Not shown: ${names}.`), width, font);
     const size = { width: width + 2 * MARGIN, height: height + LINE * (lines.length + 1) + 2 * MARGIN };
@@ -80,11 +80,17 @@
     return hasRemarks ? [[heading, ...numbers], shown] : [[heading, ...texts]];
   };
   // Without the byte order mark, Excel garbles × and ±.
+  // A design that the chart hides loses its rows and columns.
   const csv = (table) => {
-    const rows = cellsOf(table);
-    const body = [...table.rows].slice(1);
-    const columns = rows[0].map((_, column) => rows.map((row) => row[column] ?? ""))
-      .flatMap((texts, column) => column ? withNumbers(texts, body.map((row) => row.cells[column])) : [texts]);
+    const hidden = hiddenDesigns(table.closest("figure")).map((box) => box.name);
+    const isShown = (name) => !hidden.some((design) => ` ${name} `.replace(/[,:]/g, " ").includes(` ${design} `));
+    const all = cellsOf(table);
+    const rows = all.filter((row, index) => !index || isShown(row[0]));
+    const body = [...table.rows].filter((_, index) => index && isShown(all[index][0]));
+    const columns = rows[0].map((_, column) => rows.map((row) => row[column] ?? "")).flatMap((texts, column) => {
+      if (!column) return [texts];
+      return isShown(texts[0]) ? withNumbers(texts, body.map((row) => row.cells[column])) : [];
+    });
     return "\uFEFF" + rows.map((_, row) => columns.map((column) => field(column[row] ?? "")).join(",") + "\n").join("");
   };
   const nameOf = (data) => `${data.closest("section")?.id ?? ""} ${data.querySelector("summary").textContent}`

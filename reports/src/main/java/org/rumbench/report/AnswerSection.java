@@ -38,6 +38,7 @@ import org.rumbench.result.VariantCells;
 final class AnswerSection {
   /// Name of the drawing of the whole screen.
   static final String SCREEN = "first screen";
+  private static final String DATA = "answer-data-table";
   private static final double WIDTH = 1148;
   /// That of a README.
   private static final double COLUMN_WIDTH = 830;
@@ -119,7 +120,7 @@ final class AnswerSection {
         .map(each -> Page.paragraph("note", each)).collect(Collectors.joining());
     // The only default of a what-if is the first row of its variants.
     boolean isTableOpen = isTableFirst && !isOneDefault(view);
-    String open = isTableOpen ? table.html() : "";
+    String open = isTableOpen ? table.html(DATA) : "";
     String measured = isByWorkload
         ? sentences(answer) + table(answer)
         : (isChartFirst ? chart + text(answer, advice) + open : text(answer, advice) + open + chart)
@@ -177,8 +178,8 @@ final class AnswerSection {
 
   private static String belowChart(RunAnswer answer, AnswerCards cards, BarTable table) {
     return isOfRates(answer) && !isScoreboard(cards)
-        ? table.html()
-        : Page.folded("Ranking", table.html());
+        ? table.html(DATA)
+        : Page.folded("Ranking", table.html(DATA));
   }
 
   /// Whether the answer is the highest rates of a rate sweep, whose table follows their chart.

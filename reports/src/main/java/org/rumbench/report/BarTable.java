@@ -14,6 +14,7 @@ import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.report.draw.BarCard;
+import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
@@ -84,8 +85,8 @@ record BarTable(View view, ValueTable table) {
     return field.values().stream().filter(Value::isPresent).map(BarTable::tip).collect(Collectors.joining("; "));
   }
 
-  /// Empty without columns.
-  String html() {
+  /// Empty without columns. Its data table is saved under `name`.
+  String html(String name) {
     if (isEmpty()) {
       return "";
     }
@@ -114,7 +115,7 @@ record BarTable(View view, ValueTable table) {
       html.append("</tr>\n");
     }
     return html + "</tbody></table></div>\n" + Page.paragraph("note", caption())
-        + "<details class=\"data\"><summary>Data table</summary>\n" + data().unfolded() + "</details>\n";
+        + Figures.data(name, data());
   }
 
   private Table data() {

@@ -24,10 +24,15 @@ final class CurveTable {
   CurveTable(StudyView.Curves curves) {
     this.curves = curves;
     boolean areDistinct = curves.lines().stream().map(line -> line.points().keySet())
-        .allMatch(places -> places.stream().map(Text::number).distinct().count() == places.size());
-    this.place = areDistinct ? Text::number : String::valueOf;
+        .allMatch(places -> places.stream().map(CurveTable::text).distinct().count() == places.size());
+    this.place = areDistinct ? CurveTable::text : String::valueOf;
     curves.lines().stream().flatMap(line -> line.points().keySet().stream()).distinct().sorted().map(place)
         .forEachOrdered(name -> rows.putIfAbsent(name, rows.size()));
+  }
+
+  /// Without trailing zeros, so that a phase's last second, which is not quite whole, looks like the others.
+  private static String text(double place) {
+    return Text.number(place).replaceFirst("(\\.\\d*?)0+$", "$1").replaceFirst("\\.$", "");
   }
 
   int row(double x) {

@@ -2,6 +2,7 @@ package org.rumbench.report;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
@@ -40,14 +41,14 @@ final class DriversSection {
     for (DriverShare driver : drivers) {
       for (DriverPhase each : driver.phases()) {
         if (each.phase().equals(phase.name())) {
-          table.row(cell.id(), List.of(phase.name(), driver.driver() + " of " + driver.drivers(), driver.host(),
+          table.row(cell.id(), List.of(PhaseNames.of(phase), driver.driver() + " of " + driver.drivers(), driver.host(),
               Text.count(each.okOperations()), Text.number(each.operationsPerSecond()), Text.millis(each.hiccupP99Nanos()),
               Text.millis(each.hiccupMaxNanos())));
         }
       }
     }
     if (drivers.size() > 1) {
-      table.rowOf(Table.Value.of(cell.id()), Stream.of(phase.name(), "all", "", Text.count(phase.okOperations()),
+      table.rowOf(Table.Value.of(cell.id()), Stream.of(PhaseNames.of(phase), "all", "", Text.count(phase.okOperations()),
           Text.number(phase.achievedOperationsPerSecond()),
           phase.latency(Phase.HICCUP, LatencyKind.PROBE)
               .map(late -> Text.percentile(late.count(), 0.99, late.p99Nanos())).orElse("–"),

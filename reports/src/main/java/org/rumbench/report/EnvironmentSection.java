@@ -10,6 +10,7 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.NetCpuTime;
 import org.rumbench.analysis.statistics.MedianInterval;
+import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
@@ -62,7 +63,7 @@ final class EnvironmentSection {
             .flatMapToDouble(cell -> Metric.CPU_PER_OPERATION.of(cell, phase.name()).stream()).toArray();
         if (net.length > 0) {
           table.row(summary.name(),
-              List.of(phase.name(), Text.number(MedianInterval.median(all)), Text.number(MedianInterval.median(net))));
+              List.of(PhaseNames.of(phase), Text.number(MedianInterval.median(all)), Text.number(MedianInterval.median(net))));
         }
       }
     }

@@ -21,6 +21,7 @@ import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.Warnings;
+import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
@@ -104,10 +105,11 @@ final class LatencySection {
     String quantity = kind == LatencyKind.PROBE
         ? operation.replace("REPLICA_", "") + " at the replica"
         : operation + ", " + kind.name().toLowerCase(Locale.ROOT) + " time";
-    String what = quantity + ", phase " + phase + (point.isEmpty() ? "" : ", " + view.label(point));
+    String place = point.isEmpty() ? "" : ", " + view.label(point);
+    String what = quantity + ", " + PhaseNames.of(phase) + " phase" + place;
     LineChart chart = new LineChart("Percentile curves of " + what, new LineChart.Axis("percentile, %", nines(series), false,
         LineChart.Points.NINES), quantity + ", ms (log)", true, series);
-    choice.add(what, view.figures().wide(
+    choice.add(what, view.figures().wide("Percentiles of " + quantity + ", phase " + phase + place,
         "Percentiles of " + what, view.conditions().of(view.at(point)), legend, chart, table(columns)));
   }
 

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.PhaseBytes;
+import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
@@ -32,7 +33,7 @@ final class PhaseTables {
         phase.operations().stream().filter(count -> count.notOk() > 0)
             .forEach(count -> outcome(outcomes, cell, phase, count));
         phase.latency(Phase.NOT_OK, LatencyKind.PROBE).filter(late -> late.count() > 0 && !cell.ranSideBySide())
-            .ifPresent(late -> lost.row(cell.id(), List.of(phase.name(), Text.count(late.count()),
+            .ifPresent(late -> lost.row(cell.id(), List.of(PhaseNames.of(phase), Text.count(late.count()),
                 Text.percentile(late.count(), 0.5, late.p50Nanos()),
                 Text.percentile(late.count(), 0.99, late.p99Nanos()), Text.millis(late.maxNanos()))));
       }
@@ -89,7 +90,7 @@ final class PhaseTables {
 
   private static void outcome(Table table, Cell cell, Phase phase, OperationCount count) {
     Double target = phase.targetOperationsPerSecond();
-    table.row(cell.id(), List.of(phase.name(), count.operation(),
+    table.row(cell.id(), List.of(PhaseNames.of(phase), count.operation(),
         target == null ? "closed loop" : Text.number(target),
         cell.ranSideBySide() ? "–" : Text.number(phase.achievedOperationsPerSecond()),
         Text.count(count.ok()), Text.count(count.notFound()), Text.count(count.absent() - count.notFound()),
@@ -100,7 +101,7 @@ final class PhaseTables {
   private static void rate(Table table, Cell cell, Phase phase) {
     SteadyRate rate = phase.steadyRate();
     if (rate != null) {
-      table.row(cell.id(), List.of(phase.name(), Text.number(rate.operationsPerSecond()),
+      table.row(cell.id(), List.of(PhaseNames.of(phase), Text.number(rate.operationsPerSecond()),
           Integer.toString(rate.seconds()), Text.number(100 * rate.driftRatio()), Text.number(100 * rate.noiseRatio()),
           steadiness(rate)));
     }
@@ -116,7 +117,7 @@ final class PhaseTables {
   private static void machine(Table table, Cell cell, Phase phase) {
     ProcessUse use = phase.process();
     if (use != null) {
-      table.row(cell.id(), List.of(phase.name(),
+      table.row(cell.id(), List.of(PhaseNames.of(phase),
           phase.latency(Phase.HICCUP, LatencyKind.PROBE)
               .map(late -> Text.percentile(late.count(), 0.99, late.p99Nanos())).orElse("–"),
           Text.number(1e6 * use.processorSeconds() / Math.max(1, phase.okOperations())),

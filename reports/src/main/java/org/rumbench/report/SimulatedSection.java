@@ -16,8 +16,8 @@ final class SimulatedSection {
     if (!simulation.hasTable()) {
       return measured + sentences;
     }
-    String simulated =
-        sentences + WarningLine.html(simulation.warnings()) + new BarTable(view, simulation.table()).html();
+    String simulated = sentences + WarningLine.html(simulation.warnings())
+        + new BarTable(view, simulation.table()).html("simulated-tails-data-table");
     return "<div class=\"parts\">\n" + part(TailSimulation.MEASURED, measured) + part(simulation.heading(), simulated)
         + "</div>\n";
   }

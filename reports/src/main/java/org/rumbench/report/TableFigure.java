@@ -9,9 +9,11 @@ import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.answer.ValueTable.Field;
 import org.rumbench.analysis.answer.ValueTable.Row;
+import org.rumbench.analysis.metric.Metric;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.Cell;
 
 /// A table with the designs across, as HTML and as a drawing. Its groups stand side by side where there is room.
 record TableFigure(ValueTable table) {
@@ -67,10 +69,16 @@ record TableFigure(ValueTable table) {
     Table data = new Table(LABEL, List.of("workload", "design", "metric", "value", "verdict", "warning"));
     for (Row row : table.rows()) {
       row.fields().stream().flatMap(field -> field.values().stream())
-          .forEach(value -> data.row(row.name(), List.of(value.design(), value.metric().spec().heading(),
+          .forEach(value -> data.row(row.name(), List.of(value.design(), heading(value.metric()),
               Text.number(value.median()), value.verdict(), value.hasWarning() ? "yes" : "")));
     }
     return data;
+  }
+
+  /// A saved file has no caption to say that a time is modelled.
+  private String heading(Metric metric) {
+    boolean isModelled = metric.isTimed() && table.rivals().run().cells().stream().anyMatch(Cell::isSimulated);
+    return metric.spec().heading() + (isModelled ? ", modelled" : "");
   }
 
   /// The table between a title and a caption, in the proportions 16:9 unless it needs more height.

@@ -12,6 +12,8 @@ import java.util.function.ToDoubleFunction;
 import org.rumbench.analysis.answer.TimeCurves;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.text.Names;
+import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.DroppedRounds;
 import org.rumbench.report.draw.Page;
@@ -100,8 +102,9 @@ record TimeOverlay(View view, Map<String, SortedMap<Double, Double>> tails) {
       return;
     }
     String title = column.title + ", over time" + (point.isEmpty() ? "" : ": " + view.label(point));
+    String words = Names.list(names.stream().map(PhaseNames::of).toList());
     String xTitle = "seconds of "
-        + (names.size() > 2 ? names.size() + " phases" : "phase " + String.join(" and ", names))
+        + (names.size() > 2 ? names.size() + " phases" : "the " + words + (names.size() > 1 ? " phases" : " phase"))
         + (view.run().experiment().repeats() > 1 ? ", one repeat" : "");
     List<Metric> metrics =
         column.metric.isTimed() ? names.stream().map(column.metric::in).toList() : List.of(column.metric);

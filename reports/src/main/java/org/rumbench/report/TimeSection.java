@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.answer.TimeCurves;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.DroppedRounds;
 import org.rumbench.report.draw.Figures;
@@ -73,10 +74,11 @@ final class TimeSection {
       if (rows.isEmpty() || !hasCharts) {
         continue;
       }
+      List<TimelineRow> whole = whole(cell, rows);
       List<DroppedRounds> dropped =
           cell.phases().stream().flatMap(phase -> DroppedRounds.of(phase, phase.beginSeconds()).stream()).toList();
       TimeChart chart = new TimeChart("Throughput, latency and events over time of " + summary.name(), rows,
-          cell.events(), whole(cell, rows),
+          cell.events(), whole,
           cell.phases().stream().collect(Collectors.toMap(Phase::name, Phase::beginSeconds)), axes, dropped);
       List<Figures.Key> keys =
           new ArrayList<>(cell.phase(Phase.WARM_UP).isPresent() ? LEGEND : LEGEND.subList(0, LEGEND.size() - 1));
@@ -89,7 +91,7 @@ final class TimeSection {
           summary.name() + ", repeat " + cell.repeat() + ". Throughput"
               + (cell.events().isEmpty() ? " and latency" : ", latency and background work") + " over time",
           view.conditions().of(List.of(summary)), Svg.design(view.style(summary.design())), legend, chart,
-          table(rows, cell, view.isLarge())));
+          table(whole, cell, view.isLarge())));
     }
     html.append("</div>\n").append(Page.paragraph("note", hasCharts ? "" : ONLY_ENDS));
     for (CellSummary summary : summaries) {
@@ -107,8 +109,11 @@ final class TimeSection {
         || point.equals(points.getLast());
   }
 
+  /// A row that precedes its phase holds only the background work of the pause before it.
   private static List<TimelineRow> rows(View view, Cell cell) {
-    return view.timeline().stream().filter(row -> row.cell().equals(cell.id())).toList();
+    return view.timeline().stream().filter(row -> row.cell().equals(cell.id()))
+        .filter(row -> cell.phase(row.phase()).filter(phase -> row.second() + 1 <= phase.beginSeconds()).isEmpty())
+        .toList();
   }
 
   /// The last second of a phase is rarely a whole one, and holds little more than what was still in flight; when
@@ -135,7 +140,7 @@ final class TimeSection {
     for (TimelineRow row : rows) {
       long begun = cell.events().stream().map(Event::beginSeconds)
           .filter(begin -> begin >= row.second() && begin < row.second() + 1).count();
-      table.row(Long.toString(row.second()), List.of(row.phase(), Text.count(row.okOperations()),
+      table.row(Long.toString(row.second()), List.of(name(cell, row), Text.count(row.okOperations()),
           Text.count(row.notOkOperations()), Text.percentile(row.okOperations(), 0.5, row.p50Nanos()),
           Text.percentile(row.okOperations(), 0.99, row.p99Nanos()),
           Text.millis(row.maxNanos()), mebibytes(row.writtenIssuedBytes()), mebibytes(row.readTransferredBytes()),
@@ -144,6 +149,10 @@ final class TimeSection {
           cell.eventSums() == null ? Long.toString(begun) : "–"));
     }
     return table;
+  }
+
+  private static String name(Cell cell, TimelineRow row) {
+    return cell.phase(row.phase()).map(PhaseNames::of).orElse(row.phase());
   }
 
   private static String mebibytes(@Nullable Long count) {

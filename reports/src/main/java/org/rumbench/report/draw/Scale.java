@@ -89,11 +89,12 @@ public record Scale(double low, double high, double from, double to, boolean isL
     return decades.contains(top) ? decades : Stream.concat(below, Stream.of(top)).toList();
   }
 
-  private static String label(double value) {
+  /// An axis that reaches 10k has all its thousands in that form.
+  private String label(double value) {
     if (value != 0 && Math.abs(value) < 0.1) {
       return BigDecimal.valueOf(value).round(new MathContext(2)).stripTrailingZeros().toPlainString();
     }
-    if (value >= 10_000) {
+    if (value >= 1_000 && high >= 10_000) {
       return value >= 1e6 ? trimmed(value / 1e6) + "M" : trimmed(value / 1e3) + "k";
     }
     return trimmed(value);

@@ -51,7 +51,7 @@ public record TimeChart(
   private static final String P50 = "p50, ms";
   private static final String P99 = "p99, ms";
   private static final String MAX = "max, ms";
-  /// The first columns of the data table, which has a row for each of [#rows]: those that the chart draws.
+  /// The first columns of the data table, which has a row for each of [#whole]: those that the chart draws.
   public static final List<String> COLUMNS = List.of("second", PHASE, THROUGHPUT, "unsuccessful", P50, P99, MAX);
 
   private static final double LEFT = 78;
@@ -149,9 +149,8 @@ public record TimeChart(
     List<double[]> path = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
     String phase = "";
-    int number = 0;
-    for (TimelineRow row : whole) {
-      number += rows.subList(number, rows.size()).indexOf(row);
+    for (int number = 0; number < whole.size(); number++) {
+      TimelineRow row = whole.get(number);
       double value = figure.applyAsDouble(row);
       // A rate of nothing is a rate; a response time of nothing is none, and leaves a gap.
       boolean isGap = y.isLog() && value <= 0;

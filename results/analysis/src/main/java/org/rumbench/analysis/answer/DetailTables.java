@@ -68,11 +68,12 @@ public final class DetailTables {
       new Heading("update p99.9", Metric.WRITE_P999),
       new Heading("update max", Metric.WRITE_MAX));
   private static final List<Heading> THROUGHPUT = List.of(
-      new Heading("max", Metric.MAX_THROUGHPUT, "closed loop"),
+      new Heading("throughput", Metric.MAX_THROUGHPUT, "closed loop"),
       new Heading("with backlog", Metric.DRAINED_THROUGHPUT, "throughput including pending compaction"),
       new Heading("CPU per op", Metric.CPU_PER_OPERATION, "in that loop, the driver's included"),
       new Heading("drain", Metric.DRAIN_TIME, "the time to clear the backlog after the last phase"),
-      new Heading("run", Metric.RUN_THROUGHPUT, "the load at which latency is measured, from the intended start"));
+      new Heading("load", Metric.RUN_THROUGHPUT, "that of the latency phase, in which a response counts from its "
+          + "intended start"));
   private static final Heading PUT =
       new Heading("put p99", Metric.PUT_P99, "an update without its read, which blind updates skip");
   private static final List<Heading> AT_REPLICA = List.of(
