@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.answer.DetailTable;
+import org.rumbench.analysis.answer.DetailTables;
 import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.answer.ValueTable.Field;

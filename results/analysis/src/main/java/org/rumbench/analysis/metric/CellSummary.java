@@ -6,11 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.statistics.MedianInterval;
 import org.rumbench.result.Cell;
@@ -24,14 +27,28 @@ import org.rumbench.result.RunRecord;
 /// The repeats of one design at one sweep point, as one row: a median with its interval for each headline metric.
 ///
 /// Only complete repeats enter the figures; for latencies, overloaded ones are left out as well.
-///
-/// @param design engine design
-/// @param sweep sweep point
-/// @param cells all repeats in order, whatever became of them
-/// @param pointName the sweep point in words, which no other point of the run has; empty without a sweep
-/// @param sharedDriftIds the cells of the run whose drift all the designs in their turns share
-public record CellSummary(
-    String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName, Set<String> sharedDriftIds) {
+/// It keeps each metric's values, which an answer and its report ask for many times. Any thread.
+public final class CellSummary {
+  private final String design;
+  private final SortedMap<String, String> sweep;
+  private final List<Cell> cells;
+  private final String pointName;
+  private final Set<String> sharedDriftIds;
+  private final List<Cell> measured;
+  private final Map<Metric, Optional<Estimate>> estimates = new ConcurrentHashMap<>();
+  private final Map<Metric, double[]> samples = new ConcurrentHashMap<>();
+  private final Map<Metric, List<MarkKind>> warnings = new ConcurrentHashMap<>();
+
+  private CellSummary(
+      String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName, Set<String> sharedDriftIds) {
+    this.design = design;
+    this.sweep = sweep;
+    this.cells = List.copyOf(cells);
+    this.pointName = pointName;
+    this.sharedDriftIds = sharedDriftIds;
+    this.measured = Repeats.measured(cells);
+  }
+
   /// A summary that knows no other cells of its run.
   public CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName) {
     this(design, sweep, cells, pointName, Set.of());
@@ -40,11 +57,6 @@ public record CellSummary(
   /// A summary whose point is named by its keys and values.
   public CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells) {
     this(design, sweep, cells, Cell.pointName(sweep));
-  }
-
-  /// Copies the collections.
-  public CellSummary {
-    cells = List.copyOf(cells);
   }
 
   /// Returns one summary per design and sweep point of a run, in the order of its cells.
@@ -61,6 +73,29 @@ public record CellSummary(
     }).toList();
   }
 
+  public String design() {
+    return design;
+  }
+
+  public SortedMap<String, String> sweep() {
+    return sweep;
+  }
+
+  /// All repeats in order, whatever became of them.
+  public List<Cell> cells() {
+    return cells;
+  }
+
+  /// The sweep point in words, which no other point of the run has; empty without a sweep.
+  public String pointName() {
+    return pointName;
+  }
+
+  /// The cells of the run whose drift all the designs in their turns share.
+  Set<String> sharedDriftIds() {
+    return sharedDriftIds;
+  }
+
   /// Design and sweep point.
   public String name() {
     return sweep.isEmpty() ? design : design + " (" + pointName() + ")";
@@ -68,19 +103,18 @@ public record CellSummary(
 
   /// The repeats that count: complete ones, and only the first of simulated copies with one seed.
   public List<Cell> measured() {
-    return Repeats.measured(cells);
+    return measured;
   }
 
   /// The repeat to show where one must stand for all: the first that counts, otherwise the first.
   public Cell shown() {
-    List<Cell> measured = measured();
     return measured.isEmpty() ? cells.getFirst() : measured.getFirst();
   }
 
   /// Returns the estimate of a metric, if any repeat that counts measured it.
   public Optional<Estimate> estimate(Metric metric) {
-    double[] values = values(cells, metric);
-    return values.length == 0 ? Optional.empty() : Optional.of(metric.aggregate(values));
+    return estimates.computeIfAbsent(metric,
+        _ -> Optional.of(values(cells, metric)).filter(values -> values.length > 0).map(metric::aggregate));
   }
 
   /// Returns the estimate of a study's metric.
@@ -126,7 +160,8 @@ public record CellSummary(
 
   /// The warnings that affect a metric, on any repeat but the disturbed ones that others replace.
   public List<MarkKind> warnings(Metric metric) {
-    return Repeats.preferred(cells, metric).stream().flatMap(cell -> Warnings.on(cell, metric).stream()).distinct().toList();
+    return warnings.computeIfAbsent(metric, _ -> Repeats.preferred(cells, metric).stream()
+        .flatMap(cell -> Warnings.on(cell, metric).stream()).distinct().toList());
   }
 
   /// The warnings that cast doubt on the estimate of a metric: those of the repeats in it, or of all if none counts.
@@ -166,7 +201,24 @@ public record CellSummary(
   /// Values of a metric over the repeats that count, for tests of significance; leaves out repeats that were spared
   /// work or slowed down.
   public double[] values(Metric metric) {
-    return values(cells.stream().filter(Repeats::isLikeOthers).toList(), metric);
+    return samples.computeIfAbsent(metric, _ -> values(cells.stream().filter(Repeats::isLikeOthers).toList(), metric))
+        .clone();
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof CellSummary that && design.equals(that.design) && sweep.equals(that.sweep)
+        && cells.equals(that.cells);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(design, sweep);
+  }
+
+  @Override
+  public String toString() {
+    return name();
   }
 
   private List<OperationCount> counts() {

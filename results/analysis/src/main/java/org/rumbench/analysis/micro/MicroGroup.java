@@ -108,13 +108,14 @@ public record MicroGroup(String title, List<MicroResult> results) {
     }
     List<FigureChange> changes = MicroComparison.against(judged.getFirst(), judged.subList(1, judged.size()));
     if (result.equals(judged.getFirst())) {
-      return Placing.of(changes.stream().anyMatch(MicroGroup::isLoss) ? Placing.Kind.BEST : Placing.Kind.NO_DIFFERENCE);
+      boolean isBest = changes.stream().anyMatch(MicroGroup::isLoss);
+      return new Placing(isBest ? Placing.Kind.BEST : Placing.Kind.NO_DIFFERENCE, Double.NaN, "", null, true);
     }
     FigureChange own = changes.get(judged.indexOf(result) - 1);
     double ratio = Objects.requireNonNull(own.ratio());
     Placing.Kind kind = isLoss(own) ? Placing.Kind.WORSE : Placing.Kind.NO_DIFFERENCE;
     return new Placing(kind, result.isRate() ? 1 / ratio : ratio,
-        "(" + Objects.requireNonNull(own.interval()).text(result.isRate()) + ")", null);
+        "(" + Objects.requireNonNull(own.interval()).text(result.isRate()) + ")", null, !isLoss(own));
   }
 
   private static boolean isLoss(FigureChange change) {

@@ -1,6 +1,6 @@
 package org.rumbench.analysis.verdict;
 
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +23,8 @@ public final class Rivals {
   private final boolean isOfOneDesign;
   private final boolean isOfOneWorkload;
   private final String referencePoint;
-  /// An answer asks for the same verdicts many times. By identity, since the hash of a summary covers all its cells.
-  private final IdentityHashMap<CellSummary, IdentityHashMap<Metric, List<PairVerdict>>> knownVerdicts =
-      new IdentityHashMap<>();
+  /// An answer asks for the same verdicts many times.
+  private final Map<CellSummary, Map<Metric, List<PairVerdict>>> knownVerdicts = new HashMap<>();
 
   /// What is compared.
   public enum Kind {
@@ -113,7 +112,7 @@ public final class Rivals {
 
   /// The verdicts with `own` as their subject, as far as both sides have a value.
   public List<PairVerdict> verdicts(Metric metric, CellSummary own) {
-    return knownVerdicts.computeIfAbsent(own, _ -> new IdentityHashMap<>())
+    return knownVerdicts.computeIfAbsent(own, _ -> new HashMap<>())
         .computeIfAbsent(metric, _ -> decide(metric, own));
   }
 
