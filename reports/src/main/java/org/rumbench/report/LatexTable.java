@@ -23,7 +23,7 @@ record LatexTable(String title, ValueTable table, String conditions) {
   private static final double LINE = 9.5;
   private static final double NOTE_LINE = 8;
   private static final int NOTE_LINE_LETTERS = 80;
-  private static final double PADDING = 8;
+  private static final double PADDING = 6;
   /// The names of the rows wrap, but not into less room than this.
   private static final double MIN_NAMES = 75;
   /// A longer field wraps.
@@ -58,7 +58,7 @@ record LatexTable(String title, ValueTable table, String conditions) {
     floats.add(body + "\\parbox{\\linewidth}{\\scriptsize\\raggedright " + escape(conditions) + "}\n");
     return IntStream.range(0, floats.size())
         .mapToObj(index -> "\\begin{table*}\n\\caption{" + escape(title) + (index == 0 ? "" : " (continued)") + "}\n"
-            + "\\smallskip\\centering\\footnotesize\\setlength{\\tabcolsep}{4pt}\n" + floats.get(index)
+            + "\\smallskip\\centering\\footnotesize\\setlength{\\tabcolsep}{3pt}\n" + floats.get(index)
             + "\\end{table*}\n")
         .collect(Collectors.joining("\n"));
   }
@@ -101,7 +101,7 @@ record LatexTable(String title, ValueTable table, String conditions) {
   }
 
   private static Stream<String> headingLines(Column column) {
-    return Stream.of(column.name().split(" (?=\\()", -1));
+    return Stream.of(column.name().split(column.name().equals(ValueTable.FLOOR_NAME) ? " " : " (?=\\()", -1));
   }
 
   private static String tabular(ValueTable band, List<Line> lines) {

@@ -55,7 +55,8 @@ final class TableNotes {
       notes.add("With under 10 % writes, peak space omits the timed phases.");
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && hasLoad) {
-      notes.add("The load has only writes and throughput, which omits the compactions that it leaves pending.");
+      notes.add("The load is measured only for write amplification and for throughput, which omits the compactions "
+          + "that it leaves pending.");
     }
     notes.addAll(table.notes());
     notes.addAll(general(workloads, table));
