@@ -43,6 +43,7 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends \
             ca-certificates openssl git procps maven openjdk-17-jdk-headless chromium chromium-driver \
+            texlive-latex-base \
             gcc libc6-dev make liblmdb-dev libleveldb-dev librocksdb-dev cargo shellcheck zsh openssh-server openssh-client iproute2 faketime redis-server
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7

@@ -58,6 +58,7 @@ const pointsOfLines = (paths, [headings, ...rows]) => paths.flatMap((path) => {
   return places.map(([x, y], index) => ({
     path, x, y,
     drawn: valueOf(path.closest(".plot").dataset.y, y),
+    row: rows[numbers[index] ?? numbers[0] + index],
     cells: rows[numbers[index] ?? numbers[0] + index].map((text, column) => [headings[column], text])
       .filter(([heading], column) => !column || (path.dataset.column ?? heading) === heading)
       .filter(([, text]) => text && text !== "–"),
@@ -66,6 +67,11 @@ const pointsOfLines = (paths, [headings, ...rows]) => paths.flatMap((path) => {
 const differences = () => charts().flatMap(pointsIn)
   .filter(({ drawn, cells }) => !cells.slice(1).some(([, text]) => near(drawn, text)))
   .map(({ drawn, cells }) => drawn + " is not in " + cells.join(" "));
+// The seconds that the charts of single designs plot, as "leveled: latency 21".
+const plottedSeconds = () => [...new Set([...document.querySelectorAll("#time .pair .wide svg")].flatMap((svg) => {
+  const design = svg.getAttribute("aria-label").split(" over time of ")[1];
+  return pointsIn(svg).map(({ row: [second, phase] }) => `${design}: ${phase} ${second}`);
+}))];
 const comparedPoints = () => charts().flatMap(pointsIn).length;
 
 // Unfolds everything but the data tables, and returns the first drawing on the screen within `selector`.

@@ -16,7 +16,9 @@ import org.rumbench.analysis.answer.ValueTable.Row;
 
 /// A table with the designs across as LaTeX floats that fit a page of the class `article` unscaled, in one column or
 /// across two. Columns that do not fit continue below, and rows in a further float. Lengths are in points.
-record LatexTable(String title, ValueTable table, String conditions) {
+///
+/// @param maxColumn a wider field wraps
+record LatexTable(String title, ValueTable table, String conditions, double maxColumn) {
   private static final double TEXT_WIDTH = 345;
   /// That of the page, less a caption of three lines.
   private static final double ROOM = 490;
@@ -24,14 +26,26 @@ record LatexTable(String title, ValueTable table, String conditions) {
   private static final double NOTE_LINE = 8;
   private static final int NOTE_LINE_LETTERS = 80;
   private static final double PADDING = 6;
+  /// How much wider bold type is.
+  private static final double BOLD = 1.16;
   /// The names of the rows wrap, but not into less room than this.
   private static final double MIN_NAMES = 75;
-  /// A longer field wraps.
-  private static final double MAX_COLUMN = 100;
+  private static final double WIDE_COLUMN = 100;
 
   private record Line(String text, double height, boolean isTitle) {}
 
-  String text() {
+  /// The fields wrap if that keeps all designs side by side.
+  static String of(String title, ValueTable table, String conditions) {
+    LatexTable wide = new LatexTable(title, table, conditions, WIDE_COLUMN);
+    double share = Math.floor((TEXT_WIDTH - PADDING - MIN_NAMES) / table.columns().size() - PADDING);
+    Stream<String> texts = Stream.concat(table.columns().stream().map(Column::name),
+        table.rows().stream().flatMap(row -> row.fields().stream()).map(field -> field.text(Value::flagged)));
+    boolean doWordsFit =
+        texts.flatMap(text -> Stream.of(text.split(" |(?<=-)", -1))).allMatch(word -> BOLD * width(word) <= share);
+    return (wide.bands().size() > 1 && doWordsFit ? new LatexTable(title, table, conditions, share) : wide).text();
+  }
+
+  private String text() {
     List<String> floats = new ArrayList<>();
     StringBuilder body = new StringBuilder();
     double height = 0;
@@ -89,15 +103,15 @@ record LatexTable(String title, ValueTable table, String conditions) {
     return band.rows().stream().mapToDouble(row -> width(row.name())).max().orElse(0);
   }
 
-  private static double roomForNames(ValueTable band) {
+  private double roomForNames(ValueTable band) {
     return TEXT_WIDTH - PADDING
         - IntStream.range(0, band.columns().size()).mapToDouble(column -> columnWidth(band, column) + PADDING).sum();
   }
 
-  private static double columnWidth(ValueTable band, int column) {
+  private double columnWidth(ValueTable band, int column) {
     DoubleStream fields = band.rows().stream().mapToDouble(row -> width(row.fields().get(column)));
     DoubleStream heading = headingLines(band.columns().get(column)).mapToDouble(LatexTable::width);
-    return Math.min(MAX_COLUMN, DoubleStream.concat(fields, heading).max().orElseThrow());
+    return Math.min(maxColumn, DoubleStream.concat(fields, heading).max().orElseThrow());
   }
 
   private static Stream<String> headingLines(Column column) {
@@ -111,17 +125,19 @@ record LatexTable(String title, ValueTable table, String conditions) {
   }
 
   /// The headings, and then the titles of the groups and their rows.
-  private static List<Line> lines(ValueTable band) {
+  private List<Line> lines(ValueTable band) {
     double names = roomForNames(band);
     List<Line> lines = new ArrayList<>();
     List<List<String>> headings = band.columns().stream().map(column -> headingLines(column).toList()).toList();
     int depth = headings.stream().mapToInt(List::size).max().orElseThrow();
     String head = IntStream.range(0, depth)
         .mapToObj(line -> headings.stream().map(own -> line < own.size() ? own.get(line) : "")
-            .map(text -> box(escape(text), width(text), MAX_COLUMN, "raggedleft"))
+            .map(text -> box(escape(text), width(text), maxColumn, "raggedleft"))
             .collect(Collectors.joining(" & ", " & ", " \\\\\n")))
         .collect(Collectors.joining());
-    lines.add(new Line(head + (band.rows().getFirst().group().isEmpty() ? "\\hline\n" : ""), depth * LINE, false));
+    double widest = headings.stream().flatMap(List::stream).mapToDouble(LatexTable::width).max().orElseThrow();
+    String rule = band.rows().getFirst().group().isEmpty() ? "\\hline\n" : "";
+    lines.add(new Line(head + rule, depth * height(widest, maxColumn), false));
     band.groups().forEach((group, rows) -> {
       if (!group.isEmpty()) {
         double room = TEXT_WIDTH - PADDING;
@@ -134,13 +150,14 @@ record LatexTable(String title, ValueTable table, String conditions) {
     return lines;
   }
 
-  private static Line line(Row row, double names) {
+  private Line line(Row row, double names) {
     Stream<String> fields = row.fields().stream().map(field ->
-        box(field.text(LatexText::escape, value -> "\\textbf{" + value + "}"), width(field), MAX_COLUMN, "raggedleft"));
+        box(field.text(LatexText::escape, value -> "\\textbf{" + value + "}"), width(field), maxColumn, "raggedleft"));
     String name = box(escape(row.name()), width(row.name()), names, "raggedright");
-    double height = row.fields().stream().mapToDouble(field -> height(width(field), MAX_COLUMN))
+    double height = row.fields().stream().mapToDouble(field -> height(width(field), maxColumn))
         .reduce(height(width(row.name()), names), Math::max);
-    return new Line(Stream.concat(Stream.of(name), fields).collect(Collectors.joining(" & ", "", " \\\\\n")), height, false);
+    String text = Stream.concat(Stream.of(name), fields).collect(Collectors.joining(" & ", "", " \\\\\n"));
+    return new Line(text, height, false);
   }
 
   /// Wraps a text that is wider than its room.
@@ -155,7 +172,7 @@ record LatexTable(String title, ValueTable table, String conditions) {
 
   private static double width(Field field) {
     double bold = field.values().stream().filter(Value::isLeading).mapToDouble(value -> width(value.flagged())).sum();
-    return width(field.text(Value::flagged)) + 0.16 * bold;
+    return width(field.text(Value::flagged)) + (BOLD - 1) * bold;
   }
 
   /// At least the width in Computer Modern at 8 points.

@@ -95,7 +95,7 @@ public enum TableExport {
   }
 
   private static String latex(Captioned captioned) {
-    return new LatexTable(captioned.title, captioned.table.withDesignsAcross(), captioned.caption().strip()).text();
+    return LatexTable.of(captioned.title, captioned.table.withDesignsAcross(), captioned.caption().strip());
   }
 
   /// A line for each value, unrounded. Only the first line has the conditions.

@@ -17,6 +17,12 @@ class ScaleTest {
   }
 
   @Test
+  void anAxisHasOneNotation() {
+    assertThat(Scale.log(2_100, 19_000, 300, 30).ticks()).extracting(Scale.Tick::label)
+        .containsExactly("2k", "5k", "10k", "20k");
+  }
+
+  @Test
   void anAxisEndsAtTheNearestRoundValues() {
     long seed = Seeds.one(1);
     SplittableRandom random = new SplittableRandom(seed);

@@ -2,6 +2,7 @@ package org.rumbench.harness.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.rumbench.harness.command.SiteLinks.matches;
+import static org.rumbench.runtime.Texts.inOrder;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -51,7 +52,7 @@ class WorkloadTableTest {
     assertThat(text.split("\n\n", -1)[0].replace('\n', ' ')).isEqualTo(answer.sentence());
     assertThat(text).containsPattern("  Load +6.28 +5.37 +\\[1.08] +1.27 +7.04\n")
         .containsPattern("  YCSB E \\(scans\\) +\\[5.62] +15.2 +cannot run +41.8 +\\[5.25]\n")
-        .containsPattern("  YCSB A at 6,373 op/s +\\[2.08] / 6.51\\? ")
+        .containsPattern("  YCSB A at 6,373 op/s +2.08 / 6.51\\? ")
         .doesNotContain("YCSB F at");
     assertThat(text.replace('\n', ' ')).contains("comes from the prepared stores").doesNotContain("Simulated");
   }
@@ -63,6 +64,17 @@ class WorkloadTableTest {
     assertThat(ReportPage.render(run, Studies.views(run)))
         .contains("read latency p99 for A, synced and YCSB F (no latency phase)")
         .doesNotContain("No reads of scans");
+  }
+
+  @Test
+  void eachValueHasOneVerdictInEveryOutput() throws IOException {
+    assertThat(ShownVerdicts.assertOneForEachValue(AnsweredRun.of(load(SUITE)))).isGreaterThan(100);
+  }
+
+  @Test
+  void noValueIsMarkedAsBestBesideABetterOneThatIsNotCompared() throws IOException {
+    assertThat(RunText.firstScreen(AnsweredRun.of(load("../../results/published/ycsb-suite/measured.zip"))))
+        .containsPattern("  YCSB A at 3,187 op/s +7.83 / 18.7\\? +7.27 / 16.7\\? +5.28\\*\\? / ");
   }
 
   @Test
@@ -81,7 +93,7 @@ class WorkloadTableTest {
     ReportPage.Export figures = ReportPage.figuresWithData(run, Studies.views(run), null);
 
     assertThat(ReportPage.render(run, Studies.views(run)))
-        .containsSubsequence("id=\"answer\"", "class=\"values\"", "<b>1.08</b>", "</section>");
+        .containsPattern(inOrder("id=\"answer\"", "class=\"values\"", "<b>1.08</b>", "</section>"));
     assertThat(figures.answer()).containsExactly("table.svg");
     assertThat(figures.files().get("table.svg")).contains("0 0 1280 720", "<tspan class=\"leading\">1.08<");
     assertThat(figures.files().get("table.txt")).contains("prepared stores");
@@ -97,8 +109,9 @@ class WorkloadTableTest {
     List<String> rows = matches("(?s)<details class=\"data\" data-name=\"table\">(.*?)</details>", answer).stream()
         .flatMap(data -> Stream.of(data.split("<tr><th scope=\"row\">")).skip(1)).toList();
 
-    assertThat(rows).hasSize((int) table.values().count())
+    assertThat(rows).filteredOn(row -> !row.contains("<td>–<td>")).hasSize((int) table.values().count())
         .anyMatch(row -> row.matches("Load<td>bitcask<td>.*rite amplification.*, ×<td>1.08<td>best<td>"));
+    assertThat(rows).anyMatch(row -> row.matches("YCSB E<td>bitcask<td>Throughput.*<td>–<td>cannot run<td>"));
   }
 
   @Test
@@ -117,7 +130,7 @@ class WorkloadTableTest {
   void anyOtherAnswerHasAColumnPerMetric() throws IOException {
     assertThat(export(TableExport.MARKDOWN, load("../../results/published/quickstart.zip")))
         .contains("write amplification (per client byte) |", "\n| bitcask | ", "Rumbench run ")
-        .contains("space amplification, mean (peak) |", "| **1.31** (1.79) |");
+        .contains("space amplification, mean (peak) |", "| **1.31** (1.79?) |");
     assertThat(export(TableExport.CSV, load("../../results/published/quickstart.zip")))
         .contains(",engine-space-mean,×,leveled,", ",engine-space-peak,×,leveled,");
   }

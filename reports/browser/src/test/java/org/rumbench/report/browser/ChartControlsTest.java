@@ -177,6 +177,24 @@ class ChartControlsTest {
   }
 
   @Test
+  void aSavedCsvOmitsTheDesignsThatItsChartHides() {
+    click("document.querySelector('.designs input')");
+    assertThat(List.of(SWEEP, FRONTIER, PERCENTILES, ALL_OVER_TIME))
+        .allSatisfy(chart -> assertThat(save(chart, "CSV").text).contains("bitcask").doesNotContain("leveled"));
+  }
+
+  /// The site's first page has charts of several runs, and so no choice of designs for all of them.
+  @Test
+  void aLegendWorksOnAPageWithoutAChoiceOfDesigns() throws IOException {
+    String html = Files.readString(root.resolve(page + ".html")).replace("class=\"designs\"", "class=\"other\"");
+    browser.open(Files.writeString(root.resolve("plain.html"), html), width, 800);
+    String curves = "[...seen(arguments[0]).querySelectorAll('path.line.d0')].filter(visible).length";
+    click("seen('#latency').querySelector('.keyname.d0')");
+    assertThat(ask(curves, PERCENTILES)).isEqualTo(0L);
+    assertThat(ask(curves, ALL_OVER_TIME)).isEqualTo(1L);
+  }
+
+  @Test
   void aSavedCsvHasANumberForEachFigureWithAUnitOrARemark() {
     var _ = ask("(seen(arguments[0]).closest('figure').querySelector('table').innerHTML = arguments[1])", FRONTIER,
         "<tr><th>design<th>written<th>op/s<th>ratio<th>basis"

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,17 +23,24 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.compare.RunComparison;
+import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.report.ComparisonPage;
 import org.rumbench.report.IndexPage;
 import org.rumbench.report.ReportPage;
+import org.rumbench.result.Cell;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoldenRun;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.TimelineRow;
 
 /// Goal: what a reader sees is right. Method: reports of a run made here, of one that the first version stored, of
 /// drawn ones, and those that `PublishedResultsTest` has drawn in this build, opened in a browser.
@@ -161,6 +169,38 @@ class ReportInBrowserTest {
       // The golden run is so small that few of its percentiles have ten samples beyond them.
       assertThat((Long) ask("comparedPoints()")).as(name).isGreaterThan(name.equals("golden") ? 25 : 40);
     }
+  }
+
+  /// The timelines of these runs have rows that hold only the pause before a phase.
+  @ParameterizedTest
+  @ValueSource(strings = {"quickstart", "ycsb-suite/measured"})
+  @Tag("deep")
+  void noSecondIsPlottedBeforeItsPhase(String name, @TempDir Path directory) throws IOException {
+    StoredRun run = RunStore.load(RunArchive.unpack(Path.of("../../results/published", name + ".zip"), directory));
+    browser.open(Files.writeString(directory.resolve("report.html"), ReportPage.render(run)), WIDE, HIGH);
+    List<String> plotted = ((List<?>) ask("plottedSeconds()")).stream().map(String::valueOf).toList();
+    List<String> early = new ArrayList<>();
+    List<String> first = new ArrayList<>();
+    for (CellSummary summary : CellSummary.of(run.record())) {
+      Cell cell = summary.shown();
+      for (TimelineRow row : run.timeline().stream().filter(each -> each.cell().equals(cell.id())).toList()) {
+        cell.phase(row.phase()).filter(phase -> row.second() + 1 <= phase.beginSeconds()).ifPresent(phase -> {
+          early.add(summary.name() + ": " + PhaseNames.of(phase) + " " + row.second());
+          first.add(summary.name() + ": " + PhaseNames.of(phase) + " " + (long) phase.beginSeconds());
+        });
+      }
+    }
+    assertThat(early).isNotEmpty().doesNotContainAnyElementsOf(plotted);
+    assertThat(first).containsAnyElementsOf(plotted);
+  }
+
+  @Test
+  @Tag("deep")
+  void theTwoTablesOfTheQuickstartAreSavedUnderTwoNames() {
+    browser.open(Path.of("../../cluster-harness/harness/target/published-pages/site/quickstart/report.html")
+        .toAbsolutePath().normalize(), WIDE, HIGH);
+    assertThat((List<?>) ask("savedNames('#answer details.data:not(figure *):has(table)')")).hasSize(2)
+        .doesNotHaveDuplicates();
   }
 
   @Test
