@@ -24,6 +24,7 @@ final class ShownVerdicts {
   private static final String TIE = "no significant difference";
   private static final String UNCOMPARED = "not compared";
   private static final String BOLD = "bold";
+  private static final String OF_A_PAIR = ".*\\d against \\d.*";
   private static final Pattern WORDS =
       Pattern.compile("best compared|best|worse|better|not compared|no significant difference|~|^[\\d.,]+x(?= |$)");
 
@@ -33,6 +34,11 @@ final class ShownVerdicts {
 
   /// Returns how many values have a verdict.
   static int assertOneForEachValue(AnsweredRun run) throws IOException {
+    return assertOneForEachValue(run, ReportPage.render(run.completed(), run.studies()));
+  }
+
+  /// The same for a run whose page has been drawn.
+  static int assertOneForEachValue(AnsweredRun run, String page) {
     String id = run.completed().record().id();
     ValueTable table = run.answer().table();
     List<Shown> all = find(",(-?[\\d.E-]+),([a-z ]*),(?:true|false),", export(TableExport.CSV, run))
@@ -40,13 +46,12 @@ final class ShownVerdicts {
     List<Shown> values = all.subList(0, (int) table.values().count());
     table.values().forEach(value -> assertAgreesWithItsPairs(id, value));
 
-    List<Shown> marks = marks(export(TableExport.MARKDOWN, run).lines().filter(line -> line.startsWith("| "))
-        .filter(line -> !line.startsWith("|  |  | ") && !line.matches("\\|  \\| [a-z].*")), " \\| ", "**");
+    String markdown = export(TableExport.MARKDOWN, run).replaceAll("(?m)^.*\n\\|---.*\n", "");
+    List<Shown> marks = marks(markdown, "\\| .*", " \\|( |$)");
     assertThat(marks).as("Markdown of %s", id).zipSatisfy(all, ShownVerdicts::assertMarkFits);
-    assertThat(marks(export(TableExport.LATEX, run).lines().filter(line -> line.matches("\\S.* & .*")), " & ", "bf{"))
+    assertThat(marks(export(TableExport.LATEX, run), "\\S.* & .*", " & | \\\\\\\\$"))
         .as("LaTeX of %s", id).containsExactlyInAnyOrderElementsOf(marks);
 
-    String page = ReportPage.render(run.completed(), run.studies());
     List<MatchResult> cells = find("<td title=\"([^\"]*)\">(.*?)(?=<span|<td|<tr|</t)", page).toList();
     if (!cells.isEmpty()) {
       List<Shown> tips = cells.stream().flatMap(cell -> Stream.of(cell.group(1).split("; ", -1)))
@@ -60,7 +65,7 @@ final class ShownVerdicts {
     assertTerminalHas("details of " + id, RunText.render(run), ranked, all);
     String screen = RunText.firstScreen(run);
     if (table.hasDesignsAcross()) {
-      assertThat(marks(screen.lines().filter(line -> line.matches("  \\S.*  .*")).map(String::strip), "  +", "["))
+      assertThat(marks(screen, "  \\S.*  .*", "  +"))
           .as("first screen of %s", id).startsWith(marks.subList(0, values.size()).toArray(Shown[]::new));
     } else {
       assertTerminalHas("first screen of " + id, screen, ranked, all);
@@ -91,7 +96,7 @@ final class ShownVerdicts {
 
   /// Each ranked value has its verdict, and none has another one in any table.
   private static void assertTerminalHas(String where, String text, List<Shown> ranked, List<Shown> all) {
-    List<Shown> shown = inTerminal(text.lines().toList());
+    List<Shown> shown = inTerminal(text.lines().filter(line -> !line.matches(OF_A_PAIR)).toList());
     List<Shown> left = new ArrayList<>(shown);
     assertThat(ranked.stream().filter(each -> !each.verdict.isEmpty() && !left.remove(each))).as(where).isEmpty();
     List<String> numbers = ranked.stream().map(Shown::number).toList();
@@ -132,14 +137,14 @@ final class ShownVerdicts {
     return words.getLast().endsWith("x") ? "worse" : words.getLast().replace("~", TIE);
   }
 
-  /// The numbers in the fields of rows, each as bold, not compared or plain.
-  private static List<Shown> marks(Stream<String> rows, String separator, String bold) {
-    String value = "(?:^|(?<=[( {]))(" + Pattern.quote(bold) + "|\\\\text" + Pattern.quote(bold) + ")?(" + NUMBER
-        + ")(?![\\d.,]*(?:[×x]|\\$))(?:\\\\?\\*(?!\\*(?![*)]| /|$))|\\{\\*})?(\\?)?";
-    return rows.flatMap(row -> Stream.of(row.split(separator, -1)).skip(1))
-        .map(field -> field.replaceFirst("^\\\\parbox.*?\\\\raggedleft ", ""))
-        .filter(field -> field.matches("(\\*\\*|\\[|\\\\textbf\\{)?-?\\d[\\d.,e+-]*([*?\\]}{\\\\].*| [(/|\\\\].*)?"))
-        .flatMap(field -> find(value, field))
+  /// The numbers in the fields of the lines that match `row`, each as bold, not compared or plain.
+  private static List<Shown> marks(String text, String row, String separator) {
+    return text.lines().filter(line -> line.matches(row))
+        .flatMap(line -> Stream.of(line.strip().split(separator, -1)).skip(1))
+        .map(field -> field.replaceAll("^\\\\parbox.*?raggedleft |\\\\\\*|\\{\\*}", ""))
+        .map(field -> field.replaceAll("\\*\\*(?=-?\\d)|\\\\textbf\\{", "[").replace("*", ""))
+        .filter(field -> field.matches("\\[?" + NUMBER + "([]}?\\\\].*| [(/].*)?"))
+        .flatMap(field -> find("(?<![\\w.,])(\\[)?((?>" + NUMBER + "))(?![×x$])(\\?)?", field))
         .map(each -> new Shown(each.group(2), mark(each)))
         .toList();
   }

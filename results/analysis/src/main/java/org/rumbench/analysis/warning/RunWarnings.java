@@ -198,7 +198,8 @@ public final class RunWarnings {
       return Optional.empty();
     }
     Remedy remedy = pair.obstacle() == Obstacle.UNEQUAL_RATES ? remedies.lowerRate(phase) : Remedy.NONE;
-    return Optional.of(new Warning(Group.NOT_COMPARABLE, noun + ", since " + obstacle, remedy, detail));
+    String subject = pair.obstacle() == Obstacle.FEW_COMPACTIONS ? "some tails" : noun;
+    return Optional.of(new Warning(Group.NOT_COMPARABLE, subject + ", since " + obstacle, remedy, detail));
   }
 
   private static String topic(Metric metric) {
