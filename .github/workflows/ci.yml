@@ -60,7 +60,10 @@ jobs:
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
       - name: Test with seed offset ${{ env.OFFSET }}
-        run: .ci/run --strict ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && '--nightly' || '' }} "-Dseeds.offset=$OFFSET"
+        run: >-
+          .ci/run --strict
+          ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && '--nightly' || '' }}
+          "-Dseeds.offset=$OFFSET"
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

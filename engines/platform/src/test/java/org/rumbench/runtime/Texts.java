@@ -3,6 +3,7 @@ package org.rumbench.runtime;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Patterns for assertions on long texts.
 public final class Texts {
@@ -15,7 +16,7 @@ public final class Texts {
 
   /// The same for a list.
   public static Pattern inOrder(List<String> parts) {
-    return Pattern.compile(
-        parts.stream().map(part -> "(?>.*?" + Pattern.quote(part) + ")").collect(Collectors.joining("", "(?s)\\A", "")));
+    Stream<String> steps = parts.stream().map(part -> "(?>.*?" + Pattern.quote(part) + ")");
+    return Pattern.compile(steps.collect(Collectors.joining("", "(?s)\\A", "")));
   }
 }

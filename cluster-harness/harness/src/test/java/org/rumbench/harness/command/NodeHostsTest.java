@@ -177,9 +177,8 @@ class NodeHostsTest {
   @Test
   @Tag("deep")
   void aSilentHostFailsItsCellAndTheRunResumes() throws IOException {
-    String host = "nodes.hosts=127.0.0.2";
-    TestNodes.Started run = run(local("launcher"), host, "engines=leveled,bitcask", "workload.records=200",
-            "run.seconds=6", "cluster.nodes=1", "cluster.replicas=1", "cluster.readQuorum=1", "cluster.writeQuorum=1")
+    TestNodes.Started run =
+        run(local("launcher"), HOSTS, "engines=leveled,bitcask", "workload.records=200", "run.seconds=6")
         .awaitOutput("[1/").awaitOutput("  load ")
         .awaitOutput("  amplification ");
     ProcessHandle victim = liveNodes().toList().getLast();
@@ -189,8 +188,7 @@ class NodeHostsTest {
 
     assertThat(record("run").cells()).filteredOn(Cell::isComplete).extracting(Cell::design).containsExactly("bitcask");
     commands.thread("run --resume ~/run").expectOneLine(2, "never taken from a record");
-    commands.process(command("--resume", "run", "nodes.launch=" + local("launcher"), host, "nodes.dir=" + files))
-        .expect(0);
+    commands.process(command("--resume", "run", "nodes.launch=" + local("launcher"), HOSTS, "nodes.dir=" + files)).expect(0);
     assertThat(record("run").cells()).hasSize(2).allMatch(Cell::isComplete);
   }
 

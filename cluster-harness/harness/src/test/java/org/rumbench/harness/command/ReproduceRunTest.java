@@ -36,7 +36,7 @@ class ReproduceRunTest {
     return text.toString();
   }
 
-  /// Nightly, because it measures eight published points at their full size.
+  /// Nightly, because it measures eight published points at their full size. The last tests run smaller checks.
   @Test
   @Tag("nightly")
   void publishedResultsAreStillReproduced() throws IOException {

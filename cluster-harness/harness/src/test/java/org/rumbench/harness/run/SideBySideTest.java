@@ -167,9 +167,7 @@ class SideBySideTest {
     assertThat(verified("run").cells()).singleElement().matches(Cell::isComplete);
   }
 
-  /// Nightly, because it starts ten JVMs. `ResumeTest` also interrupts and resumes a run with prepared stores.
   @Test
-  @Tag("nightly")
   void anInterruptKeepsTheStoreThatWasAgedAheadAndTheResumeTimesItsCellsAlone() throws Exception {
     Process process = start(faulty(PREPARED, Fault.CRAWLS_ONCE));
     BufferedReader lines = process.inputReader(UTF_8);

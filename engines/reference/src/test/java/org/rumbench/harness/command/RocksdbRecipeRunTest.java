@@ -114,7 +114,7 @@ class RocksdbRecipeRunTest {
     assertThat(GoalGate.failures(RunStore.load(out).record())).anyMatch(line -> line.startsWith(reason));
   }
 
-  /// Nightly, because it fills a RocksDB tree for each variant.
+  /// Nightly, because it fills a RocksDB tree for each variant. `WhatIfRunTest` runs the variants of our designs.
   @Test
   @Tag("nightly")
   void eachVariantDoesWhatItsLabelSays() throws IOException {

@@ -93,7 +93,7 @@ final class ComparisonStatisticsTest {
         .isBetween(1L, TRIALS / 20L - 1);
   }
 
-  /// Nightly, because it repeats a thousand comparisons for each rate. The tests above bound the same errors.
+  /// Nightly, because it repeats a thousand comparisons for each rate. Those above bound false alarms without drift.
   @Test
   @Tag("nightly")
   void reproducesTheErrorRatesInTheManual() throws IOException {
