@@ -76,7 +76,10 @@ final class RunningNodeTest {
 
   /// Method: only writes, since the kernel counts answers to reads as well. The log is mapped into memory, where it counts
   /// nothing.
+  ///
+  /// Nightly, because it writes for half a minute. The first test reads the same counters.
   @Test
+  @Tag("nightly")
   void theKernelCountsTheSameBytes() throws IOException, InterruptedException {
     long before = writtenByNode();
     Path run = run(Map.of("engines", "leveled", "workload.records", "4000", "workload.ycsb.fieldcount", "1",

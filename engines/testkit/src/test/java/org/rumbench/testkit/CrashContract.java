@@ -19,7 +19,7 @@ public interface CrashContract extends TestedDesign {
   /// Seeds of one setting.
   int CRASH_SEEDS = 3;
   /// Power-cut outcomes for each cut of a kept script, times its operations: the shorter it is, the more are tried. A
-  /// variant takes a fifth.
+  /// variant takes a fifth, and any other design scales them like its seeds.
   int KEPT_OUTCOMES = 100;
 
   /// Whatever a kill or power cut leaves opens to a prefix of the writes, with everything acknowledged as durable.
@@ -44,7 +44,7 @@ public interface CrashContract extends TestedDesign {
   @Tag("deep")
   default Stream<DynamicTest> keptScriptsSurviveTheirCrashes() {
     return ScriptFiles.tests("crashes", design().name(), script -> {
-      int wanted = isVariant() ? KEPT_OUTCOMES / 5 : KEPT_OUTCOMES;
+      int wanted = isVariant() ? KEPT_OUTCOMES / 5 : Seeds.scaled(KEPT_OUTCOMES);
       int outcomes = Math.max(CrashSettings.DEFAULT.outcomes(), wanted / script.operations().size());
       CrashMatrix matrix = new CrashMatrix(design(), CrashSettings.DEFAULT.withOutcomes(outcomes).withSecondLives(4));
       matrix.run(script);

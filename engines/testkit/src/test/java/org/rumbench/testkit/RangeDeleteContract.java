@@ -40,7 +40,7 @@ public interface RangeDeleteContract extends TestedDesign {
   @Tag("deep")
   default void everyCrashLeavesAPrefixWhenRangeDeletesCoverTables() {
     CrashMatrix matrix = new CrashMatrix(design(), CrashSettings.DEFAULT);
-    seeds(3).forEach(seed -> matrix.run(RangeScript.of(seed, 10)));
+    seeds(3).forEach(seed -> matrix.run(RangeScript.of(seed, 2 + Seeds.scaled(8))));
     assertThat(matrix.report().violations()).isEmpty();
     assertBothOccur(matrix.rangeSavings());
   }

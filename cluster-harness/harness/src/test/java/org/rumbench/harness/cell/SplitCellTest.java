@@ -146,7 +146,7 @@ class SplitCellTest {
 
   /// Over sockets, files and threads a busy machine may let any operation time out. What must not happen does not.
   @ParameterizedTest
-  @ValueSource(strings = {"write-all", "majority", "newest-wins", "siblings"})
+  @ValueSource(strings = {"majority", "siblings"})
   void noPromiseIsBrokenOverSockets(String point) throws IOException {
     // Like the experiment's, this partition outlasts the connections, so no delayed blind put crosses it afterwards.
     Cell cell = cell(point, "bitcask", point.equals("siblings")
@@ -165,6 +165,14 @@ class SplitCellTest {
       case "newest-wins" -> assertThat(conflicts.siblingKeys()).isZero();
       default -> assertThat(conflicts.lostWrites()).isZero();
     }
+  }
+
+  /// Nightly, because each point runs in real time. The tests above simulate all four.
+  @ParameterizedTest
+  @ValueSource(strings = {"write-all", "newest-wins"})
+  @Tag("nightly")
+  void norIsOneAtTheOtherPoints(String point) throws IOException {
+    noPromiseIsBrokenOverSockets(point);
   }
 
   /// A run that is stored is also verified and reported.

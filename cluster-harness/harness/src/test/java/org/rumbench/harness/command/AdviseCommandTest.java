@@ -268,7 +268,9 @@ class AdviseCommandTest {
     assertThat(output(0, QUESTION.replace("200", "100") + "64GiB")).contains("wisckey separates no value");
   }
 
+  /// Nightly, because it measures a scale model, as `measuresAScaleModelAndComparesItsCheck` does.
   @Test
+  @Tag("nightly")
   void aScaleModelOfAFewRecordsCorrectsNothing(@TempDir Path directory) {
     String text = output(0, "advise --data 2TB --memory 32GiB --value-bytes 1000000 --reads 90% --set engines=wisckey "
         + "--set max.seconds=1 --set run.seconds=1 --set run.rate=10 --out " + directory.resolve("advice"));

@@ -243,8 +243,9 @@ class NodeHostsTest {
     return record("run");
   }
 
+  /// Nightly, because it starts a dozen JVMs. The other tests here launch nodes by other commands.
   @Test
-  @Tag("deep")
+  @Tag("nightly")
   void theQuickstartRunsThroughSsh() throws IOException {
     RunRecord record = runThroughSsh("quickstart", "max.seconds=2", "run.seconds=2", "storage=channel");
     assertThat(record.floor().noopOperationsPerSecond()).isPositive();

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import javax.net.SocketFactory;
@@ -68,12 +69,15 @@ class NodeTlsTest {
     nodes.thread(client + "status --wait 60 --tls ~/ours/tls-client").expect(0);
     nodes.thread(client + "put k v --level all --tls ~/ours/tls-client").expect(0);
 
+    List<TestNodes.Started> refused = new ArrayList<>();
     for (String stranger : List.of("", " --tls ~/other/tls-client", " --tls ~/other/tls-node")) {
       for (String request : List.of("get k", "put k forged", "leave 1")) {
-        nodes.thread(client + request + stranger).expectOneLine(1, "TLS");
+        refused.add(nodes.thread(client + request + stranger));
       }
-      nodes.thread("node ~/n2 --listen 0 --join " + ports.getFirst() + stranger).expectOneLine(1, "TLS");
+      String join = "node ~/stranger" + refused.size() + " --listen 0 --join " + ports.getFirst();
+      refused.add(nodes.thread(join + stranger));
     }
+    refused.forEach(each -> each.expectOneLine(1, "TLS"));
     // The command gives up at its first control request, so the data protocol is tried directly.
     for (byte[] frame : List.of(hello(), describe())) {
       assertThat(isAnswered(sockets("ours"), frame)).isTrue();

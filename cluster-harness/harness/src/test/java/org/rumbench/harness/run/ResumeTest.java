@@ -101,7 +101,10 @@ class ResumeTest {
     assertEqualsWhole(directory.resolve("again"));
   }
 
+  /// Nightly, because it starts the run three times. `SideBySideTest` interrupts and resumes a run with prepared
+  /// stores, and the test above kills one.
   @Test
+  @Tag("nightly")
   void aRunThatIsKilledDuringTheAgeingAndAgainDuringAWorkloadResumes() throws Exception {
     String file = Files.writeString(directory.resolve("prepared.yaml"), PreparedStoresTest.EXPERIMENT).toString();
     Path run = directory.resolve("runs/killed");

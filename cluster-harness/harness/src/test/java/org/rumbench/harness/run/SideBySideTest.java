@@ -193,7 +193,9 @@ class SideBySideTest {
         .contains("events over time of leveled").doesNotContainPattern("events over time of [^\"<]*Overwrites");
   }
 
+  /// Nightly, because it starts the run twice. The test above interrupts such a run, and `ResumeTest` kills one.
   @Test
+  @Tag("nightly")
   void aKilledRunLeavesNoProcessAndNoDataAndCanBeResumed() throws Exception {
     Process process = start(faulty(COUNTED, Fault.CRAWLS_ONCE) + " --set load.inFlight=1");
     awaitStart(process.inputReader(UTF_8), "bitcask_r1");

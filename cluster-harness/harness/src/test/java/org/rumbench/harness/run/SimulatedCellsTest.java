@@ -72,7 +72,11 @@ final class SimulatedCellsTest {
   }
 
   /// Every cell records that rate, since a resumed run may lack the cell that chose it.
+  ///
+  /// Nightly, because it makes several runs. The test above also compares shared cells with separate ones, at a common
+  /// rate.
   @Test
+  @Tag("nightly")
   void cellsThatStartAtAnAnnouncedRateHaveTheResultsOfThoseThatWait() throws IOException, InterruptedException {
     Path file = Files.writeString(directory.resolve("ladder.yaml"), """
         designs: [wisckey, bitcask]

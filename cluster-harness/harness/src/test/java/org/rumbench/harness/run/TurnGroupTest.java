@@ -139,7 +139,10 @@ class TurnGroupTest {
     assertThat(cell.phase(Phase.MAX).orElseThrow().durationSeconds()).isEqualTo(turnNanos / 1e9);
   }
 
+  /// Nightly, because it repeats `QuickstartTurnsTest`, which is a real run in turns, with further checks of its
+  /// rounds.
   @Test
+  @Tag("nightly")
   void aRunInTurnsVerifiesAndItsSlowestDesignChoosesTheRate() throws Exception {
     RunRecord run = run("turns", Map.of("target", "embedded", "floor", "true", "workload.records", "200",
         "cluster.timeoutMillis", "20000", "max.seconds", "4", "run.seconds", "4"));
@@ -168,7 +171,10 @@ class TurnGroupTest {
 
   /// No memtable is switched until the previous flush and its compaction have ended, so the schedule of the threads
   /// does not decide what a compaction merges. Only the flush that settles the store does not wait.
+  ///
+  /// Nightly, because it makes two paced runs. `QuickstartTurnsTest` is a real run in turns.
   @Test
+  @Tag("nightly")
   void turnsDoNotChangeWhatIsWritten() throws Exception {
     Map<String, String> paced = Map.of("max.operations", "1", "run.rate", "2000", "run.operations", "6000",
         "run.seconds", "60", "max.seconds", "60", "engine.leveled.maxImmutableMemtables", "1",

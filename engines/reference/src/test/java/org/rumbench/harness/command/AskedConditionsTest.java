@@ -116,7 +116,7 @@ class AskedConditionsTest {
   @Test
   void anExternalReplicaGetsEveryCountedWriteOfAHotKey() throws IOException, InterruptedException {
     RunRecord run = run("quickstart", "engines=witness workload.zipf=1.2 workload.records=2000 storage=channel "
-        + "workload.ycsb.readproportion=0 workload.ycsb.updateproportion=1" + SHORT);
+        + "workload.ycsb.readproportion=0 workload.ycsb.updateproportion=1 run.rate=100" + SHORT);
 
     assertThat(values(run, Metric.ENGINE_WRITE).getFirst()).isCloseTo(2, within(0.08));
   }

@@ -90,7 +90,9 @@ class EmulatedDiskTest {
     assertThat(directory.resolve("run").resolve(RunStore.REPORT_FILE)).content().contains("on an emulated disk");
   }
 
+  /// Nightly, because it waits for a slow disk. The other tests here emulate one for single engines.
   @Test
+  @Tag("nightly")
   void theWritesOfAClusterWaitForItsBandwidth() throws Exception {
     RunRecord run = run(Map.of("engines", "bitcask,rocksdb-leveled", "target", "embedded", "max.mix", "update=1",
         "durability", "synced", "device.writeBytesPerSecond", "1000000"));

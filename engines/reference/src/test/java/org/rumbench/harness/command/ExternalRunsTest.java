@@ -82,7 +82,9 @@ class ExternalRunsTest {
     }
   }
 
+  /// Nightly, because it runs three engines twice. Other tests here run them bare, and `RocksdbNodesTest` as replicas.
   @Test
+  @Tag("nightly")
   void aReplicaWritesWhatTheBareEngineDoesWithoutTheBytesOfOtherNodes() throws Exception {
     String designs = "designs: [rocksdb-leveled, sqlite, native]\n";
     // The load does not pause for compaction, so it must end before RocksDB's first one is due.

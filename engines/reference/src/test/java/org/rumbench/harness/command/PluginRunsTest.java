@@ -125,7 +125,9 @@ class PluginRunsTest {
     return String.join(" ", Warning.lines(RunAnswer.of(run, List.of()).warnings()));
   }
 
+  /// Nightly, because it counts the pages of several runs. The other tests here also run libraries as plugins.
   @Test
+  @Tag("nightly")
   void aLibraryThatUpdatesPartsOfPagesIsNotRankedInWrites() throws Exception {
     RunRecord run = run("""
         designs: [slot-library]

@@ -39,9 +39,10 @@ class RocksdbSweepTest {
         .allSatisfy(bytes -> assertThat(bytes).isBetween(4L << 30, (4L << 30) + 2_000));
   }
 
+  /// Nightly, because it fills a RocksDB tree for each value. `SweepCommandTest` runs sweeps of our designs.
   @Test
-  @Tag("deep")
   @Tag(JvmGuard.FORKS)
+  @Tag("nightly")
   void theSweptValuesAreComparedBesideTheBaseline() throws IOException, InterruptedException {
     Path options = Files.writeString(directory.resolve("OPTIONS"), """
         [CFOptions "default"]

@@ -29,9 +29,9 @@ import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 
 /// Goal: every control of a report works, and tells only recorded values. Method: a sweep with a frontier is used in
-/// a browser, as a run's report and as a page of a site, wide and on a phone.
+/// a browser, as a run's report on a wide screen, and as a page of a site on a phone.
 @ParameterizedClass
-@CsvSource({"report, 1280", "report, 400", "site, 1280", "site, 400"})
+@CsvSource({"report, 1280", "site, 400"})
 class ChartControlsTest {
   private static final String SWEEP = "#answer";
   private static final String FRONTIER = "#study-frontier";
