@@ -16,6 +16,7 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.FileReads;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.ReadsBeforeWrites;
+import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.report.draw.BarChart;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.Figures;
@@ -292,8 +293,8 @@ final class AmplificationSection {
     for (CellSummary summary : view.summaries()) {
       for (TreeShape shape : first(summary).shapes()) {
         for (ShapeLevel level : shape.levels()) {
-          table.row(summary.name(),
-              List.of(shape.point(), level.level(), Text.count(level.files()), Text.bytes(level.bytes())));
+          table.row(summary.name(), List.of(
+              PhaseNames.of(shape.point()), level.level(), Text.count(level.files()), Text.bytes(level.bytes())));
         }
       }
     }

@@ -105,8 +105,8 @@ final class AnswerSection {
     String question = view.run().experiment().question();
     String ofCards = view.conditionsOf(cards.cards().keySet());
     if (cards.cards().size() > 1 && isOfRates(answer)) {
-      view.figures().keep(
-          "throughput and tails", question, ofCards, COLUMN_WIDTH, cards.legend(), picture(cards, answer), cards.table());
+      view.figures().keep("throughput and tails", question, ofCards, COLUMN_WIDTH, cards.legend(),
+          picture(cards, answer), cards.table());
     }
     if (cards.cards().size() > 1 && isScoreboard(cards)) {
       List<String> notes = List.of(PreparedMetrics.sentence(view.run()).strip(), Warning.line(answer.warnings()));
@@ -130,7 +130,8 @@ final class AnswerSection {
         + next
         + "<details class=\"data conditions\"><summary>Conditions</summary>\n" + conditions + "</details>\n"
         + template + "</section>\n";
-    return new Parts(first, Page.section("pairs", "Pairs", false, cards(view, answer, ratios) + RatioCards.verdicts(view))
+    String pairs = cards(view, answer, ratios) + RatioCards.verdicts(view);
+    return new Parts(first, Page.section("pairs", "Pairs", false, pairs)
         + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? "" : cards(view, answer, others)
             + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale. "
                 + (isScoreboard(others) ? "A grid omits the rows that have no value, or repeat another. " : "")
@@ -140,7 +141,8 @@ final class AnswerSection {
   /// Registers the card of one metric, with the data of that metric alone.
   private static void keepCard(View view, RunAnswer answer, Metric metric) {
     AnswerCards alone = AnswerCards.of(view, List.of(metric), answer.table());
-    view.figures().keep("card " + metric.key(), view.conditionsOf(List.of(metric)),
+    String conditions = (answer.table().omissionsOf(metric) + " " + view.conditionsOf(List.of(metric))).strip();
+    view.figures().keep("card " + metric.key(), conditions,
         WarningLegend.append(alone.legend(), view.summaries(), List.of(metric)), alone.cards().firstEntry().getValue(),
         alone.table());
     if (answer.chart() == null && answer.metrics().contains(metric)) {
@@ -241,7 +243,8 @@ final class AnswerSection {
     String title = cards.cards().values().stream().map(AnswerPicture.Card::title).collect(Collectors.joining("; "));
     return cards.cards().isEmpty()
         ? ""
-        : view.figures().plain(title, view.conditionsOf(cards.cards().keySet()), legend, picture(cards, answer), cards.table());
+        : view.figures().plain(
+            title, view.conditionsOf(cards.cards().keySet()), legend, picture(cards, answer), cards.table());
   }
 
   private static Chart picture(AnswerCards cards, RunAnswer answer) {

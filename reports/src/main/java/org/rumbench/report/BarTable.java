@@ -65,15 +65,6 @@ record BarTable(View view, ValueTable table) {
         .orElse("Whiskers are 99 % confidence intervals");
   }
 
-  /// Where a value stands: `best`, `1.61×` or `~`. A ratio to a baseline can go either way, and says which.
-  static String remark(Value value) {
-    Placing placing = value.placing();
-    if (!placing.hasRatio() || placing.kind() == Placing.Kind.NO_DIFFERENCE) {
-      return placing.kind().brief();
-    }
-    return value.isOfBaseline() ? placing.brief() : placing.ratioText();
-  }
-
   /// A value and where it stands, each with its interval.
   static String tip(Value value) {
     return Stream.concat(Stream.of(value.withInterval()), value.placing().lines().stream())
@@ -119,9 +110,8 @@ record BarTable(View view, ValueTable table) {
   }
 
   private Table data() {
-    Table data = new Table(table.caption(), Stream.concat(Stream.of("design"),
-        table.columns().stream().map(column -> column.name() + (column.unit().isEmpty() ? "" : ", " + column.unit())))
-        .toList());
+    Table data = new Table(table.caption(),
+        Stream.concat(Stream.of("design"), table.columns().stream().map(Column::heading)).toList());
     for (Row row : table.rows()) {
       data.rowOf(Table.Value.of(row.fullName()), row.fields().stream()
           .map(field -> field.isEmpty()
@@ -146,11 +136,11 @@ record BarTable(View view, ValueTable table) {
       return "<td>" + missing(field) + "</td>";
     }
     Value value = field.first();
-    String number = field.text(each -> each.isLeading() ? "<b>" + each.number() + "</b>" : each.number());
+    String number = field.text(each -> each.isLeading() ? "<b>" + each.number() + "</b>" : field.numberOf(each));
     String whisker = whisker(value).map(ends -> "<u style=\"left:%s%%;width:%s%%\"></u>".formatted(
         percent(ends.low(), column), percent(ends.high(), column) - percent(ends.low(), column))).orElse("");
     return "<td title=\"%s\">%s <span>%s</span><div><i class=\"%s\" style=\"width:%s%%\"></i>%s</div></td>".formatted(
-        Text.escape(tip(field)), number, Text.escape(remark(value)), style(row, value),
+        Text.escape(tip(field)), number, Text.escape(value.remark()), style(row, value),
         percent(value.median(), column), whisker);
   }
 
@@ -191,7 +181,7 @@ record BarTable(View view, ValueTable table) {
         IntStream.range(first, end).mapToObj(each -> Text.lines(unit(each), room)).toList();
     List<List<String>> rowNames = rows.stream().map(row -> Text.lines(row.fullName(), names / 1.08)).toList();
     boolean isStacked = rows.stream().flatMap(row -> row.fields().subList(first, end).stream())
-        .anyMatch(field -> !field.isEmpty() && valueWidth(field) + Text.width(remark(field.first())) > room);
+        .anyMatch(field -> !field.isEmpty() && valueWidth(field) + Text.width(field.first().remark()) > room);
     double rowHeight = Math.max(ROW + (isStacked ? REMARK_LINE : 0), heightOf(rowNames) + HEAD_PADDING);
     double unitTop = heightOf(titles);
     double head = unitTop + heightOf(units) + HEAD_PADDING;
@@ -215,7 +205,7 @@ record BarTable(View view, ValueTable table) {
 
   /// In bold, with the space after it.
   private static double valueWidth(Field field) {
-    return 1.2 * Text.width(field.text(Value::number)) + 6;
+    return 1.2 * Text.width(field.numbers()) + 6;
   }
 
   private static double heightOf(List<List<String>> headings) {
@@ -236,9 +226,9 @@ record BarTable(View view, ValueTable table) {
       return;
     }
     Value value = field.first();
-    cell.mixedLabel("plainvalue", 0, 17, "start", TableFigure.parts(field, Value::number), cell.width() + GAP);
-    if (!remark(value).isEmpty()) {
-      cell.label("axis", isStacked ? 0 : valueWidth(field), isStacked ? 45 : 17, "start", remark(value));
+    cell.mixedLabel("plainvalue", 0, 17, "start", TableFigure.parts(field, field::numberOf), cell.width() + GAP);
+    if (!value.remark().isEmpty()) {
+      cell.label("axis", isStacked ? 0 : valueWidth(field), isStacked ? 45 : 17, "start", value.remark());
     }
     DoubleUnaryOperator length = number -> cell.width() * percent(number, column) / 100;
     cell.rectangle("small " + style(row, value), 0, 23, Math.max(1, length.applyAsDouble(value.median())), BAR,

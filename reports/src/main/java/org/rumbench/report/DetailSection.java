@@ -30,7 +30,7 @@ final class DetailSection {
   private static String html(DetailTable detail) {
     ValueTable values = detail.table();
     List<String> headings = new ArrayList<>(List.of("design"));
-    values.columns().forEach(each -> headings.add(each.name() + (each.unit().isEmpty() ? "" : ", " + each.unit())));
+    values.columns().forEach(each -> headings.add(each.heading()));
     headings.add(values.labelTitle());
     String notes = String.join("; ", values.notes());
     Table table = new Table(detail.title() + (notes.isEmpty() ? "" : "; " + notes), headings);

@@ -48,7 +48,8 @@ final class DriversSection {
       }
     }
     if (drivers.size() > 1) {
-      table.rowOf(Table.Value.of(cell.id()), Stream.of(PhaseNames.of(phase), "all", "", Text.count(phase.okOperations()),
+      table.rowOf(Table.Value.of(cell.id()), Stream.of(PhaseNames.of(phase), "all", "",
+          Text.count(phase.okOperations()),
           Text.number(phase.achievedOperationsPerSecond()),
           phase.latency(Phase.HICCUP, LatencyKind.PROBE)
               .map(late -> Text.percentile(late.count(), 0.99, late.p99Nanos())).orElse("–"),

@@ -62,8 +62,8 @@ final class EnvironmentSection {
         double[] all = cells.stream()
             .flatMapToDouble(cell -> Metric.CPU_PER_OPERATION.of(cell, phase.name()).stream()).toArray();
         if (net.length > 0) {
-          table.row(summary.name(),
-              List.of(PhaseNames.of(phase), Text.number(MedianInterval.median(all)), Text.number(MedianInterval.median(net))));
+          table.row(summary.name(), List.of(
+              PhaseNames.of(phase), Text.number(MedianInterval.median(all)), Text.number(MedianInterval.median(net))));
         }
       }
     }
@@ -76,7 +76,7 @@ final class EnvironmentSection {
             .filter(phase -> Metric.JIT_CPU.of(cell, phase).isPresent()))
         .distinct().toList();
     Table table = new Table("CPU time of the JIT compiler by phase, s; medians of the repeats",
-        Stream.concat(Stream.of("design"), phases.stream()).toList());
+        Stream.concat(Stream.of("design"), phases.stream().map(PhaseNames::of)).toList());
     for (CellSummary summary : phases.isEmpty() ? List.<CellSummary>of() : view.summaries()) {
       table.row(summary.name(), phases.stream()
           .map(phase -> summary.estimate(Metric.JIT_CPU.in(phase)).map(each -> Text.number(each.median())).orElse("–"))

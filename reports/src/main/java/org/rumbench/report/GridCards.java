@@ -72,7 +72,8 @@ final class GridCards {
   private List<Row> rows(Metric metric) {
     List<Row> rows = new ArrayList<>();
     for (SortedMap<String, String> point : view.points()) {
-      List<Value> values = view.designs().stream().map(design -> value(metric, design, point)).toList();
+      List<Value> values = view.designs().stream()
+          .map(design -> Value.of(rivals, metric, design, view.at(point), view.label(point))).toList();
       boolean isEmpty = values.stream().noneMatch(Value::isPresent);
       boolean isElsewhere = values.stream().anyMatch(value -> value.absence() == Absence.ELSEWHERE);
       boolean isOmitted = (isEmpty && isElsewhere) || ((isEmpty || !rows.isEmpty()) && addsNothing(metric, point));
@@ -86,12 +87,6 @@ final class GridCards {
     return rows;
   }
 
-  private Value value(Metric metric, String design, SortedMap<String, String> point) {
-    return view.at(point).stream().filter(each -> each.design().equals(design)).findFirst()
-        .map(own -> Value.of(rivals, metric, own))
-        .orElse(Value.notRun(metric, view.label(point), design));
-  }
-
   /// A store that is hardly written has the space of its ageing, and an fsync changes no count.
   private boolean addsNothing(Metric metric, SortedMap<String, String> point) {
     List<CellSummary> designs = view.at(point).stream().filter(each -> each.shown().isComplete()).toList();
@@ -99,14 +94,7 @@ final class GridCards {
       return false;
     }
     return designs.stream().allMatch(own -> (OF_WRITES.contains(metric) && AgedStore.hasFewWrites(own.shown()))
-        || view.summaries().stream().anyMatch(other -> isSyncedTwin(metric, own, other)));
-  }
-
-  private static boolean isSyncedTwin(Metric metric, CellSummary own, CellSummary other) {
-    return own.design().equals(other.design()) && other.estimate(metric).isPresent()
-        && own.shown().durability().equals("SYNCED") && !other.shown().durability().equals("SYNCED")
-        && own.shown().workload().spec().equals(other.shown().workload().spec())
-        && !Value.change(metric, other, own).isDecided();
+        || view.summaries().stream().anyMatch(other -> Value.isSyncedTwin(metric, own, other)));
   }
 
   /// What a latency is of, unless that is a read or an update.
@@ -128,7 +116,7 @@ final class GridCards {
   private GridCard.Entry entry(Value value, List<Value> row) {
     String style = Svg.design(view.style(value.design()));
     return value.isPresent()
-        ? new GridCard.Entry(style, value.median(), value.number(), BarTable.remark(value), BarTable.tip(value),
+        ? new GridCard.Entry(style, value.median(), value.number(), value.remark(), BarTable.tip(value),
             value.isLeading(), loss(value, row))
         : GridCard.Entry.missing(style, value.number());
   }

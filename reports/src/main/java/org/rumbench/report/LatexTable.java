@@ -190,7 +190,8 @@ record LatexTable(String title, ValueTable table, String conditions, double maxC
     if (sign == 'M' || sign == 'W') {
       return 8.8;
     }
-    boolean isUsual = sign < 128 && (Character.isDigit(sign) || Character.isLowerCase(sign) || "/?*".indexOf(sign) >= 0);
+    boolean isUsual =
+        sign < 128 && (Character.isDigit(sign) || Character.isLowerCase(sign) || "/?*".indexOf(sign) >= 0);
     return isUsual && sign != 'm' && sign != 'w' ? (Character.isDigit(sign) ? 4.25 : 4.7) : 7.1;
   }
 }

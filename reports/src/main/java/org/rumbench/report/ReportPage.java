@@ -215,7 +215,8 @@ public final class ReportPage {
     StringBuilder html = new StringBuilder("<fieldset class=\"designs\" hidden><legend>Shown in the charts</legend>");
     for (String design : designs) {
       html.append("<label><input type=\"checkbox\" checked value=\"").append(Svg.design(view.style(design)))
-          .append("\" name=\"").append(Text.escape(design)).append("\"> ").append(Text.escape(design)).append("</label> ");
+          .append("\" name=\"").append(Text.escape(design)).append("\"> ")
+          .append(Text.escape(design)).append("</label> ");
     }
     return html.append("</fieldset>\n").toString();
   }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.answer.ValueTable.Column;
 import org.rumbench.analysis.answer.ValueTable.Field;
@@ -127,7 +126,7 @@ final class AnswerText {
     List<String> nameLines =
         Stream.of(name.split(" (?=\\(Java binding)|, (?=latency at )", -1)).map(line -> indent + line).toList();
     add(lines, nameLines, withLabel(table, row.label(), indexes(table, rows).stream().map(index -> isBrief
-        ? List.of(aligned(rows, row, index, table.isOfBaselines()))
+        ? List.of(aligned(rows, row, index))
         : lines(row.fields().get(index), table.hasDesignsAcross() || table.rows().size() > MAX_FULL_ROWS))));
   }
 
@@ -159,19 +158,14 @@ final class AnswerText {
   }
 
   /// A value and its verdict, which begins at the same place in all rows.
-  private static String aligned(List<Row> rows, Row row, int index, boolean isOfBaselines) {
+  private static String aligned(List<Row> rows, Row row, int index) {
     Field field = row.fields().get(index);
     if (field.isEmpty()) {
-      return field.text(Value::number);
+      return field.numbers();
     }
-    Placing placing = field.first().placing();
-    boolean needsNoWord = !isOfBaselines && placing.kind() == Placing.Kind.WORSE && placing.hasRatio();
-    String brief = needsNoWord ? placing.ratioText() : placing.brief();
-    String verdict = placing.kind() == Placing.Kind.NO_DIFFERENCE ? "~" : brief;
     int width = rows.stream().map(each -> each.fields().get(index)).filter(each -> !each.isEmpty())
-        .mapToInt(each -> each.text(Value::number).length()).max().orElseThrow();
-    String number = field.text(Value::number);
-    return (number + " ".repeat(width - number.length() + 1) + verdict).strip();
+        .mapToInt(each -> each.numbers().length()).max().orElseThrow();
+    return (field.numbers() + " ".repeat(width - field.numbers().length() + 1) + field.first().remark()).strip();
   }
 
   /// Adds a row whose name and values may each take several lines.

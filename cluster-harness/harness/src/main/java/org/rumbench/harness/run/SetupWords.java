@@ -46,12 +46,16 @@ final class SetupWords {
   /// The settings that other words state, and those that only say where or how often a run takes place.
   private static final Set<String> STATED = Set.of("engines", KeyNames.POINTS, KeyNames.TARGET, "durability",
       DeviceSettings.KEY, WorkloadSettings.SPEC, TraceSettings.KEY, WorkloadSettings.RECORDS,
-      WorkloadSettings.RECORD_COUNT, WorkloadSettings.DATA_BYTES.name(), WorkloadSettings.ZIPF.name(),
-      WorkloadSettings.DISTRIBUTION, WorkloadSettings.REQUEST_DISTRIBUTION, KeyNames.YCSB_PREFIX + "fieldcount",
+      WorkloadSettings.RECORD_COUNT, WorkloadSettings.DATA_BYTES.name(), KeyNames.YCSB_PREFIX + "fieldcount",
       KeyNames.YCSB_PREFIX + "fieldlength", StoreKeys.NODES.name(), ClusterSize.REPLICAS, Levels.READ, Levels.WRITE,
-      Levels.KEY, StoreKeys.READ_POLICY.name(), MemoryBudget.KEY, "run.rate", "run.repeats", "data.dir", Plugins.PATH);
-  /// The prefixes of the settings that describe the system, as opposed to the method.
-  private static final List<String> OF_SYSTEM = List.of("device.", "cluster.", KeyNames.ENGINE_PREFIX);
+      Levels.KEY, StoreKeys.READ_POLICY.name(), "cluster.quorum", "cluster.session", TopologySettings.DATA_CENTRES,
+      ClientThreadSettings.COUNT.name(), MemoryBudget.KEY, "run.rate", "run.repeats", "data.dir", Plugins.PATH);
+  /// The words for one workload state these, but those for several do not.
+  private static final Set<String> OF_KEYS =
+      Set.of(WorkloadSettings.ZIPF.name(), WorkloadSettings.DISTRIBUTION, WorkloadSettings.REQUEST_DISTRIBUTION);
+  /// The prefixes of the settings that describe the system and its data, as opposed to the method.
+  private static final List<String> OF_SYSTEM =
+      List.of("device.", "cpu.", "cluster.", KeyNames.ENGINE_PREFIX, KeyNames.YCSB_PREFIX);
   /// These are the defaults, and so no condition worth a caption.
   private static final Set<String> USUAL_STORAGE = Set.of("channel", "direct-reads");
 
@@ -60,24 +64,30 @@ final class SetupWords {
   /// The setup of each point.
   static List<PlannedSetup> of(PlannedRun run) {
     ExperimentPlan plan = run.plan().defaults().withoutAgeing();
-    LocalSettings local = new LocalSettings(plan.experiment());
+    boolean isOfOneWorkload =
+        plan.cells().stream().map(cell -> cell.configuration().text(WorkloadSettings.SPEC)).distinct().count() == 1;
     Map<SortedMap<String, String>, PlannedSetup> setups = new LinkedHashMap<>();
     for (PlannedCell cell : plan.cells()) {
       setups.computeIfAbsent(cell.sweep(), sweep -> new PlannedSetup(sweep, workload(cell), records(cell),
-          target(cell), settings(plan.experiment(), run.given(), sweep, local)));
+          target(cell), settings(plan.experiment(), run.given(), cell, isOfOneWorkload)));
     }
     return List.copyOf(setups.values());
   }
 
+  /// What the file changes of a disk's model or compresses, what the point changes, and what the user has given.
   private static List<String> settings(
-      ExperimentFile file, Map<String, String> given, SortedMap<String, String> sweep, LocalSettings local) {
-    SortedMap<String, String> changed = new TreeMap<>();
-    file.points().stream().filter(point -> point.name().equals(sweep.get(Goal.POINT)))
+      ExperimentFile file, Map<String, String> given, PlannedCell cell, boolean isOfOneWorkload) {
+    SortedMap<String, String> changed = new TreeMap<>(file.expanded(file.settings()));
+    changed.keySet().removeIf(key -> !key.startsWith("device.") && !key.endsWith(".compression"));
+    file.points().stream().filter(point -> point.name().equals(cell.sweep().get(Goal.POINT)))
         .forEach(point -> changed.putAll(file.expanded(point.settings())));
     changed.keySet().removeIf(key -> OF_SYSTEM.stream().noneMatch(key::startsWith));
     file.expanded(given).forEach((key, text) -> changed.put(KeyNames.keyOf(key), text));
     changed.keySet().removeIf(key -> STATED.contains(key) || key.startsWith(CommandSweep.PREFIX)
-        || WorkloadSettings.operationOf(key).isPresent() || Redaction.isSecret(key));
+        || cell.sweep().containsKey(key) || Redaction.isSecret(key)
+        || (key.equals("storage") && usualStorage(cell).isEmpty())
+        || (isOfOneWorkload && (OF_KEYS.contains(key) || WorkloadSettings.operationOf(key).isPresent())));
+    LocalSettings local = new LocalSettings(file);
     return changed.entrySet().stream()
         .map(each -> each.getKey() + "=" + local.stored(each.getKey(), each.getValue())).toList();
   }

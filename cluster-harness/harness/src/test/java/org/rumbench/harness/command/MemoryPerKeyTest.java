@@ -37,7 +37,7 @@ class MemoryPerKeyTest {
         .collect(Collectors.toMap(CellSummary::design, each -> rivals.placing(Metric.MEMORY_PER_KEY, each)));
 
     assertThat(placings).extractingByKeys("wisckey", "rocksdb-leveled", "leveled").extracting(Placing::kind)
-        .containsExactly(Placing.Kind.NOT_COMPARED, Placing.Kind.NOT_COMPARED, Placing.Kind.BEST);
+        .containsExactly(Placing.Kind.NOT_COMPARED, Placing.Kind.NOT_COMPARED, Placing.Kind.BEST_COMPARED);
     assertThat(placings).extractingByKey("bitcask").matches(placing -> placing.toBest() != null
         && placing.toBest().isWorse() && placing.toBest().reference().design().equals("leveled"));
   }

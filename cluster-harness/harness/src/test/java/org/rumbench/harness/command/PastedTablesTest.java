@@ -39,13 +39,14 @@ class PastedTablesTest {
       settings:
         target: simulated
         device: gp3
+        device.readIops: 500
         workload: {records: 1000, overwrites: 2}
         memory.budgetMiB: 1
         floor: false
       phases: []
       points:
         p1: {settings: {workload.spec: a}}
-        p2: {settings: {workload.spec: f, cluster.level: one}}
+        p2: {settings: {workload.spec: f, cluster.level: one, cpu.taskMicros: 20}}
         p3: {settings: {workload.spec: b, cluster: {replicas: 1, readQuorum: 1, writeQuorum: 1}, device: hdd}}
       labels:
         p1: "50% get | put_all, θ=0.99"
@@ -68,7 +69,7 @@ class PastedTablesTest {
     Path file = Files.writeString(shared.resolve("labels.yaml"), LABELS);
     StringWriter told = new StringWriter();
     int status = RumbenchCommand.execute(new PrintWriter(told, true), "run", file.toString(), "--out",
-        shared.resolve("run").toString(), "--set=device.readIops=500", "--set=engine.leveled.compression=zstd");
+        shared.resolve("run").toString(), "--zipf=0.8", "--set=engine.leveled.compression=zstd");
     assertThat(status).as("%s", told).isZero();
     labelled = AnsweredRun.of(RunStore.load(shared.resolve("run")));
   }
@@ -90,6 +91,8 @@ class PastedTablesTest {
             .containsPattern("replication factor 3, read quorum 2, write quorum 2, modelled device \\w+ for '50")
             .containsPattern("read quorum 1, write quorum 1, modelled device \\w+ for R")
             .contains("replication factor 1, read quorum 1, write quorum 1, modelled device hdd for '=95/5")
+            .contains("cpu.taskMicros=20 for R")
+            .containsOnlyOnce("workload.zipf=0.8")
             .containsOnlyOnce("device.readIops=500")
             .containsOnlyOnce("engine.leveled.compression=zstd"));
   }
@@ -127,6 +130,29 @@ class PastedTablesTest {
           .contains("Output written").doesNotContain("\n!", "Overfull", "Float too large", "Missing character");
       assertThat(status).isZero();
     }
+  }
+
+  @Test
+  void aPeakThatIsNotComparedIsFlaggedEverywhereWithItsReason() throws IOException {
+    AnsweredRun run = load("quickstart");
+    assertThat(List.of(RunText.firstScreen(run), RunText.render(run), export(TableExport.MARKDOWN, run),
+        ReportPage.render(run.completed(), run.studies()))).allSatisfy(text -> assertThat(text.replace('\n', ' '))
+            .contains("1.79?", "Peaks with ? are not compared: it takes 5 repeats"));
+  }
+
+  @Test
+  void theCardOfAMetricNamesItsWorkloadsOnceAndExplainsAMissingRow() throws IOException {
+    AnsweredRun run = load("ycsb-suite");
+    assertThat(ReportPage.figuresWithData(run.completed(), run.studies(), null).files().get("card-engine-write.txt"))
+        .contains("Based on YCSB A, B, D, E and F.", "write amplification for YCSB C (no writes)")
+        .doesNotContain("Only YCSB");
+    assertThat(export(TableExport.MARKDOWN, run)).containsOnlyOnce("happen to meet");
+  }
+
+  @Test
+  void aPercentileOfAStudyThatHasTooFewSamplesSaysSo() throws IOException {
+    assertThat(export(TableExport.MARKDOWN, load("rebuild"))).contains("| few samples |")
+        .doesNotContain("| not measured |");
   }
 
   @Test

@@ -75,7 +75,8 @@ class RunGateTest {
 
     assertThat(run.provenance().configuration()).containsEntry("workload.valueCompressibility", "0.5000");
     assertThat(run.experiment().plan()).anyMatch(line -> line.contains("70 % read, 30 % update"))
-        .anyMatch(line -> line.matches("records: .* 1 field of 200 bytes each; 5[01] kB with keys"));
+        .anyMatch(line -> line.matches("records: .* of 200 B; 5[01] kB with keys"))
+        .contains("values: 1 field of 200 bytes");
     assertThat(RunAnswer.of(run, List.of()).warnings())
         .anyMatch(warning -> warning.detail().contains("p99.9 needs 10,000 samples and had")
             && warning.remedy().text().matches("add --seconds \\d\\d"));

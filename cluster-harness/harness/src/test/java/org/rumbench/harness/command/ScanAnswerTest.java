@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.compare.FigureChange;
 import org.rumbench.analysis.compare.RunComparison;
@@ -111,7 +112,8 @@ class ScanAnswerTest {
 
     assertThat(RunText.firstScreen(AnsweredRun.of(run))).containsPattern("YCSB E \\(scans\\) +\\S+ +cannot run");
     assertThat(answer(run).details()).contains("No result for bitcask with YCSB E: ");
-    assertThat(answer(run).table().rows()).extracting(ValueTable.Row::design)
+    assertThat(answer(run).table().values().filter(value -> value.metric().equals(Metric.REQUEST_FILE_READS)))
+        .extracting(Value::design)
         .containsExactly("leveled", "bitcask", "leveled");
   }
 

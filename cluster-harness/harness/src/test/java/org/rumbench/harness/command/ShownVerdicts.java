@@ -110,7 +110,8 @@ final class ShownVerdicts {
     String value = "(?:(?<=  )|(?<=/ )|(?<=[a-z~] \\())(" + NUMBER + ")\\*?(?=[ ,]|$)";
     for (int line = 0; line < lines.size(); line++) {
       for (MatchResult number : find(value, lines.get(line)).toList()) {
-        String beside = lines.get(line).substring(number.end()).replaceFirst("^ +\\(" + NUMBER + "\\*?\\)", "").strip();
+        String beside = lines.get(line).substring(number.end())
+            .replaceFirst("^ +\\(" + NUMBER + "\\*?\\??\\)", "").strip();
         String words = verdict(beside.split("  | / |(?<=[a-z~]) \\(", 2)[0]);
         for (int below = line + 1; words.isEmpty() && below < lines.size() && lines.get(below).matches("(   |late).*");
             below++) {

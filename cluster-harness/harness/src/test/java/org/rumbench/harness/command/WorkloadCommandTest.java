@@ -52,8 +52,8 @@ class WorkloadCommandTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       --workload b --engines leveled,wisckey --nodes 5 --read-quorum 1 | under YCSB B, on 5 nodes (N=3, R=1, W=2)?
-      --workload workloadb --nodes 1                                   | 1 node, N=1 R=1 W=1
-      --workload C --replicas 1                                        | 3 nodes, N=1 R=1 W=1
+      --workload workloadb --nodes 1                                   | 1 node, replication factor 1, read quorum 1
+      --workload C --replicas 1                                        | 3 nodes, replication factor 1, read quorum 1
       --workload c                                                     | ageing: 60,000 overwrites
       --workload b --data 200MB                                        | memory: 38 MiB per node
       --workload b --data 200MB --nodes 5                              | 200 MB per node

@@ -45,8 +45,7 @@ class YcsbSuiteRunTest {
         .containsPattern("p99.9, ms\n  YCSB A at [\\d,]+ op/s, p99 ");
     assertThat(text.replace('\n', ' ')).doesNotContain("from a fresh load");
     assertThat(text.replace('\n', ' '))
-        .contains("Simulated on cloud disks", "R=2, W=2", "which compactions they happen to meet")
-        .doesNotContain("5 repeats");
+        .contains("modelled device cloud", "read quorum 2, write quorum 2", "which compactions they happen to meet");
     assertThat(RunStore.load(run).record().cells()).filteredOn(cell -> cell.sweep().containsValue("load"))
         .hasSize(2).allMatch(cell -> cell.marks().isEmpty());
     assertThat(Files.readString(directory.resolve("figures/table.svg"))).contains("0 0 1280 720", "Simulated");

@@ -44,11 +44,11 @@ class BatchesTest {
   void theTourRunsOnAllCoresAndIsForecastToBeShorter() {
     ExperimentPlan tour = builtIn("tour", "whatIf=true");
 
-    assertThat(lines(tour, LARGE)).contains("cells: 29, side by side, 16 at a time: 4 designs and 25 variants, "
-        + "1 point, 1 repeat");
+    assertThat(lines(tour, LARGE))
+        .contains("cells: 29, for 4 designs and 25 variants, 1 point, 1 repeat", "order: side by side, 16 at a time");
     assertThat(minutes(tour, 2)).isBetween(0.5 * minutes(tour, 1), 0.7 * minutes(tour, 1));
     assertThat(lines(tour, new Batches(1, MEMORY_MIB, DISK_BYTES, false)))
-        .anyMatch(line -> line.startsWith("cells: 29, one after another:"));
+        .contains("order: one after another");
   }
 
   @Test
@@ -60,7 +60,7 @@ class BatchesTest {
     assertThat(LARGE.of(suite)).hasSize(2).allSatisfy(batch ->
         assertThat(batch.cells()).hasSize(4).allMatch(cell -> cell.script().agesForOthers()));
     assertThat(lines(suite, LARGE))
-        .anyMatch(line -> line.startsWith("cells: 16, one after another, but the ageing side by side, 4 at a time:"));
+        .contains("order: one after another, but the ageing side by side, 4 at a time");
     assertThat(LARGE.of(builtIn("quickstart", "turns=off"))).isEmpty();
   }
 

@@ -61,13 +61,7 @@ class FirstScreenTextTest {
         "notice: not applicable at e: no scans", "notice: the memtable never fills");
 
     assertThat(PlanText.outline(kept)).isEqualTo(kept);
-    assertThat(PlanText.outline(List.of("cells: 4, in turns: 1 point", "records at a: 10 loaded")))
+    assertThat(PlanText.outline(List.of("cells: 4, for 1 point", "order: alternately", "records at a: 10 records")))
         .containsExactly("order: alternately");
-  }
-
-  @Test
-  void theOutlineSaysWhyDesignsAreNotMeasuredAlternately() {
-    assertThat(PlanText.outline(List.of("cells: 4, one after another: 1 point", "no turns: too little memory")))
-        .containsExactly("order: one after another", "notice: not measured alternately: too little memory");
   }
 }

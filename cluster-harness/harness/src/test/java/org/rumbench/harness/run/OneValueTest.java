@@ -47,7 +47,7 @@ final class OneValueTest {
     String number = Units.number(millis);
     assertThat(RunText.firstScreen(AnsweredRun.of(run))).containsPattern("(?m)^leveled .* " + number + "\\b");
     assertThat(ReportPage.render(run))
-        .containsPattern("<tr><th scope=\"row\">leveled</th>.*<td[^>]*>" + number + "\\b");
+        .containsPattern("<tr><th scope=\"row\">leveled</th>.*<td[^>]*>(<b>)?" + number + "\\b");
     String chart = Objects.requireNonNull(
         ReportPage.figuresWithData(run, List.of(), null).files()
             .get("percentiles-of-read-response-time-phase-run.csv"));

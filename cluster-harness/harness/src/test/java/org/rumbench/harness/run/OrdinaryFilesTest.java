@@ -57,7 +57,7 @@ class OrdinaryFilesTest {
   void theWorkloadThatAFileAsksForIsPlanned() throws IOException {
     assertThat(planOf(WORKLOAD)).contains(
         "workload: mine.properties: 70 % read, 30 % update; uniform keys; blind updates",
-        "records: 2,000 loaded, 4 fields of 50 bytes each; 446 kB with keys")
+        "records: 2,000 records of 200 B; 446 kB with keys", "values: 4 fields of 50 bytes")
         .noneMatch(line -> line.startsWith("notice") && !line.contains("fills too seldom"));
     assertThat(planOf("recordcount=100\nworkload=core\n")).anyMatch(line -> line.contains("95 % read, 5 % update"));
   }
@@ -130,12 +130,12 @@ class OrdinaryFilesTest {
     String own = "workload: {ycsb: {updateproportion: 1, fieldLength: 4096}}, floor: false";
     assertThat(planWith(own, Map.of("workload.spec", write(WORKLOAD))))
         .contains("workload: mine.properties: 70 % read, 30 % update; uniform keys; blind updates")
-        .anyMatch(line -> line.startsWith("records: 2,000 loaded, 4 fields of 50 bytes"));
+        .anyMatch(line -> line.startsWith("records: 2,000 records ")).contains("values: 4 fields of 50 bytes");
     assertThat(planWith(own, Map.of("workload.ycsb.FieldLength", "10")))
-        .anyMatch(line -> line.startsWith("records: 100,000 loaded, 10 fields of 10 bytes"));
+        .anyMatch(line -> line.startsWith("records: 100,000 records ")).contains("values: 10 fields of 10 bytes");
     assertThat(planWith("workload.records: 50", Map.of("workload.spec", "D")))
         .isEqualTo(planWith("workload.records: 50", Map.of("workload.spec", "d")))
-        .anyMatch(line -> line.startsWith("records: 50 loaded"));
+        .anyMatch(line -> line.startsWith("records: 50 records "));
   }
 
   /// Else points that differ in their names only would be measured.
@@ -148,8 +148,9 @@ class OrdinaryFilesTest {
           large: {settings: {workload.ycsb.fieldlength: 900}}
         """;
     assertThat(experimentPlan("any.yaml", yaml.getBytes(StandardCharsets.UTF_8), Map.of("workload.spec", write(WORKLOAD))))
-        .anyMatch(line -> line.startsWith("records at small: 2,000 loaded, 4 fields of 10 bytes"))
-        .anyMatch(line -> line.startsWith("records at large: 2,000 loaded, 4 fields of 900 bytes"));
+        .anyMatch(line -> line.startsWith("records at small: 2,000 records "))
+        .anyMatch(line -> line.startsWith("records at large: 2,000 records "))
+        .contains("values at small: 4 fields of 10 bytes", "values at large: 4 fields of 900 bytes");
   }
 
   /// Once planned, the workload is the plan's: the file may change while designs are measured.
@@ -219,11 +220,11 @@ class OrdinaryFilesTest {
   @Test
   void theRecordsThatAFileLoadsAreLoaded() throws IOException {
     String part = "recordcount=100\ninsertcount=10\n";
-    assertThat(planOf(part)).anyMatch(line -> line.startsWith("records: 10 loaded of 100, "));
+    assertThat(planOf(part)).anyMatch(line -> line.startsWith("records: 10 of 100 records "));
     assertThat(planOf(part.getBytes(StandardCharsets.UTF_8), Map.of("workload.records", "100")))
-        .anyMatch(line -> line.startsWith("records: 100 loaded, "));
+        .anyMatch(line -> line.startsWith("records: 100 records "));
     assertThat(plan("a", Map.of("workload.ycsb.recordcount", "70")))
-        .anyMatch(line -> line.startsWith("records: 70 loaded, "));
+        .anyMatch(line -> line.startsWith("records: 70 records "));
   }
 
   /// Shares given by `--set` stand where they can, else all are weights.
@@ -242,7 +243,7 @@ class OrdinaryFilesTest {
     Map<String, String> given = new TreeMap<>();
     shares.forEach((type, share) -> given.put("workload.ycsb." + type + "proportion", share));
     String line = plan("a", given).stream().filter(each -> each.startsWith("workload: ")).findFirst().orElseThrow();
-    return line.substring(line.lastIndexOf(": ") + 2, line.indexOf(';'));
+    return line.substring(line.indexOf('(') + 1, line.indexOf(')'));
   }
 
   @Test

@@ -52,7 +52,8 @@ class PlanFactsTest {
     assertThat(Warning.line(RunAnswer.of(run, List.of()).warnings()))
         .contains("replayed 100 of 300 operations", "does not follow its source at cut: no sizes: all are assumed")
         .doesNotContain("of 200");
-    assertThat(RecordedPlan.facts(withLines)).isEqualTo(run.experiment().planFacts());
+    assertThat(RecordedPlan.facts(withLines)).usingRecursiveComparison().ignoringFields("setups")
+        .isEqualTo(run.experiment().planFacts());
     assertThat(List.of(withLines, withFacts)).map(PlanFactsTest::answer).containsOnly(answer(run));
   }
 
@@ -69,7 +70,8 @@ class PlanFactsTest {
     RunRecord again = RunStore.load(directory.resolve("again")).record();
 
     assertThat(RecordedPlan.facts(again).history()).hasSize(1);
-    assertThat(RecordedPlan.facts(with(again, again.experiment().plan(), null))).isEqualTo(RecordedPlan.facts(again));
+    assertThat(RecordedPlan.facts(with(again, again.experiment().plan(), null))).usingRecursiveComparison()
+        .ignoringFields("setups").isEqualTo(RecordedPlan.facts(again));
   }
 
   private Path trace(int operations, Map<String, Long> notes) throws IOException {

@@ -112,10 +112,11 @@ class TerminalTablesTest {
     String text = RunText.render(AnsweredRun.of(new StoredRun(root,
         RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells), List.of())));
     assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
-    assertThat(text).containsOnlyOnce("\nGoals: 2 met").contains("memory: peak of a node", "per key", "Data: ")
+    assertThat(text).containsOnlyOnce("\nGoals: 2 met").contains("memory: peak of a node", "per key", "Data: ");
+    assertThat(text.substring(0, text.indexOf("Consistency anomalies")))
         .containsOnlyOnce("* DISTURBED: leveled_r1, tiered_r1");
     assertThat(line(text.substring(text.indexOf("Throughput and latency")), "leveled"))
-        .matches("leveled +[0-9,]+\\* +[0-9.]+\\*[^*]+");
+        .matches("leveled +[0-9,]+\\*( +[0-9.]+\\*){2}[^*]+");
   }
 
   @Test

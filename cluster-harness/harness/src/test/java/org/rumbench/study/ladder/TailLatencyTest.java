@@ -168,7 +168,7 @@ class TailLatencyTest {
     assertThat(RunText.firstScreen(AnsweredRun.of(run)))
         .containsPattern("limited by(?s).*\nbitcask .* (bandwidth|IOPS) ");
     assertThat(run.directory().resolve("report.html")).content()
-        .contains("<option value=\"0\">READ, response time, phase run", "the offered rate over the disk");
+        .contains("<option value=\"0\">READ, response time, latency phase", "the offered rate over the disk");
   }
 
   @Test

@@ -41,7 +41,8 @@ public final class DetailTables {
 
   private static final List<Heading> COST = List.of(
       new Heading("write amp", Metric.ENGINE_WRITE, "bytes written per byte that an engine accepted"),
-      new Heading("device", Metric.STORAGE_WRITE, "upper bound by the kernel's count, where an fsync costs whole pages"),
+      new Heading("device", Metric.STORAGE_WRITE,
+          "upper bound by the kernel's count, where an fsync costs whole pages"),
       new Heading("cluster", Metric.CLUSTER_WRITE, "all replicas, per client byte"),
       new Heading("without WAL", Metric.TABLE_WRITE, "flushes and compactions only, not comparable with write amp"),
       new Heading("read amp", Metric.FILE_READS, "file reads per get"),
@@ -131,7 +132,8 @@ public final class DetailTables {
         ? "over the amplification phase, equal work for every design"
         : "over all phases after loading");
     List<Cell> peaked = run.cells().stream().filter(cell -> Metric.ENGINE_SPACE_PEAK.of(cell).isPresent()).toList();
-    long whole = peaked.stream().filter(cell -> cell.space() != null && cell.space().countedPeakBytes() == null).count();
+    long whole =
+        peaked.stream().filter(cell -> cell.space() != null && cell.space().countedPeakBytes() == null).count();
     if (whole > 0) {
       notes.add("the peak covers all phases after loading"
           + (whole < peaked.size() ? ", unless a workload hardly writes" : ""));
@@ -171,7 +173,8 @@ public final class DetailTables {
     }
     List<Field> floor = metrics.stream().map(this::floor).toList();
     List<String> notes = new ArrayList<>(ownNotes);
-    headings.stream().filter(each -> !each.meaning.isEmpty()).forEach(each -> notes.add(each.name + ": " + each.meaning));
+    headings.stream().filter(each -> !each.meaning.isEmpty())
+        .forEach(each -> notes.add(each.name + ": " + each.meaning));
     if (!floor.stream().allMatch(Field::isEmpty)) {
       rows.add(new Row("", ValueTable.FLOOR_NAME, ValueTable.FLOOR, floor, ""));
       notes.add("no-op engine: stores nothing, and so shows the harness's own overhead"

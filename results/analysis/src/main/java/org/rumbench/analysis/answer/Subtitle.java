@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -38,7 +39,7 @@ import org.rumbench.result.Workload;
 public final class Subtitle {
   /// More groups of points than this are not named.
   private static final int MAX_GROUPS = 3;
-  private static final int MAX_CLAUSES = 8;
+  private static final int MAX_CLAUSES = 12;
 
   private final RunRecord run;
   private final List<Cell> cells;
@@ -110,13 +111,17 @@ public final class Subtitle {
   }
 
   private String workload(boolean namesBlindUpdates) {
-    List<String> specs = cells.stream().map(cell -> cell.workload().spec()).distinct().sorted()
-        .map(spec -> spec.matches("[a-f]") ? "YCSB " + spec.toUpperCase(Locale.ROOT) : spec).toList();
+    List<String> specs = specs();
     if (specs.size() == 1 && isPlanned(PlannedSetup::workload)) {
       return described(setup -> setup.workload().stream()
           .filter(clause -> namesBlindUpdates || !clause.equals(PlannedSetup.BLIND_UPDATES)).toList(), "; ");
     }
     return specs.isEmpty() ? "" : "based on " + Names.list(specs).replaceAll("(?<=[A-F](,| and) )YCSB ", "");
+  }
+
+  private List<String> specs() {
+    return cells.stream().map(cell -> cell.workload().spec()).distinct().sorted()
+        .map(spec -> spec.matches("[a-f]") ? "YCSB " + spec.toUpperCase(Locale.ROOT) : spec).toList();
   }
 
   private String target() {
@@ -145,8 +150,13 @@ public final class Subtitle {
     if (groups.size() <= MAX_GROUPS) {
       groups.forEach((own, points) -> parts.add(own + " for " + names(points)));
     } else {
-      List<String> first = differing.stream().limit(MAX_CLAUSES).toList();
-      parts.add("depending on the point, " + String.join(", ", first) + (first.equals(differing) ? "" : " and more"));
+      // Clauses in the same place of their lists are alternatives.
+      Map<Integer, List<String>> byPlace = differing.stream().limit(MAX_CLAUSES).collect(Collectors.groupingBy(
+          clause -> setups.stream().mapToInt(setup -> clauses.apply(setup).indexOf(clause)).max().orElseThrow(),
+          TreeMap::new, Collectors.toList()));
+      parts.add(byPlace.values().stream().map(each -> String.join(" or ", each))
+          .collect(Collectors.joining(", ", "depending on the point, ", ""))
+          + (differing.size() > MAX_CLAUSES ? " and more" : ""));
     }
     return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
   }
@@ -217,7 +227,7 @@ public final class Subtitle {
     Set<Map<String, String>> points = points(cells);
     List<String> names = pointNames.entrySet().stream().filter(each -> isOfAllPoints || points.contains(each.getKey()))
         .map(Map.Entry::getValue).toList();
-    if (names.size() == 1 && workload(true).contains(names.getFirst())) {
+    if (specs().containsAll(names)) {
       return "";
     }
     boolean areChosen = !isOfAllPoints || !run.provenance().configuration().getOrDefault("points", "").isBlank();

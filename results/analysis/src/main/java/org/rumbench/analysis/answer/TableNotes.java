@@ -52,7 +52,10 @@ final class TableNotes {
           + "stores: one engine per design, without the cluster. It does not hold for inserts into an aged store.");
     }
     if (metrics.stream().anyMatch(Metric::isLatency) && cells.stream().anyMatch(AgedStore::hardlyWritesInRun)) {
-      notes.add("With under 10 % writes, peak space omits the timed phases.");
+      boolean isWarned = table.undecidedPairs().anyMatch(pair -> pair.obstacle() == Obstacle.FEW_COMPACTIONS);
+      notes.add("With under 10 % writes, "
+          + (isWarned ? "" : "the tails of gets depend on which compactions they happen to meet, and ")
+          + "peak space omits the timed phases.");
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && hasLoad) {
       notes.add("The load is measured only for write amplification and for throughput, which omits the compactions "
@@ -113,6 +116,10 @@ final class TableNotes {
     if (uncompared.stream().anyMatch(pair -> pair.obstacle() == Obstacle.NEEDS_REPEATS)) {
       notes.add("Some values are not compared: " + Obstacle.NEEDS_REPEATS.reason() + ".");
     }
+    List<Value> ranked = table.ranked().toList();
+    table.values().filter(value -> value.isUncompared() && !ranked.contains(value))
+        .flatMap(value -> value.verdicts().stream()).filter(pair -> !pair.isCompared()).findFirst()
+        .ifPresent(pair -> notes.add("Peaks with ? are not compared" + ofPeak(pair, uncompared)));
     if (uncompared.stream().anyMatch(PairVerdict::lacksMetric)) {
       notes.add("Memory per key is not compared for a design that may keep its index in a cache.");
     }
@@ -123,6 +130,13 @@ final class TableNotes {
       Footprint.scope(run).ifPresent(notes::add);
     }
     return notes;
+  }
+
+  /// A reason that the note on other values gives is not repeated.
+  private static String ofPeak(PairVerdict pair, List<PairVerdict> others) {
+    boolean isStated = Stream.of(List.of(pair), others)
+        .allMatch(pairs -> pairs.stream().anyMatch(each -> each.obstacle() == Obstacle.NEEDS_REPEATS));
+    return isStated ? " either." : ": " + pair.reason() + ".";
   }
 
   /// Empty without blind updates. The puts of a trace have no other meaning.

@@ -45,7 +45,13 @@ public record Value(
         rivals.verdicts(metric, source), alone.warnings, alone.absence, alone.repeats, rivals.hasBaselines());
   }
 
-  /// The same for a place that shows no verdict.
+  /// The same among the summaries of a point, which has this `name`.
+  public static Value of(Rivals rivals, Metric metric, String design, List<CellSummary> point, String name) {
+    return point.stream().filter(each -> each.design().equals(design)).findFirst()
+        .map(own -> of(rivals, metric, own).at(name)).orElse(notRun(metric, name, design));
+  }
+
+  /// The value for a place that shows no verdict.
   public static Value alone(Metric metric, CellSummary own) {
     Optional<Estimate> estimate = Uncertainty.of(metric, own);
     return new Value(metric, own.pointName(), own.design(), estimate.orElse(NO_ESTIMATE), Placing.NONE, List.of(),
@@ -74,6 +80,14 @@ public record Value(
   /// The verdict on how a design's value changes from one point to another.
   public static PairVerdict change(Metric metric, CellSummary before, CellSummary after) {
     return PairVerdict.of(metric, after, before);
+  }
+
+  /// Whether `own` only repeats the value of `other`, which has the same design and workload without fsyncs.
+  public static boolean isSyncedTwin(Metric metric, CellSummary own, CellSummary other) {
+    return own.design().equals(other.design()) && other.estimate(metric).isPresent()
+        && own.shown().durability().equals("SYNCED") && !other.shown().durability().equals("SYNCED")
+        && own.shown().workload().spec().equals(other.shown().workload().spec())
+        && !change(metric, other, own).isDecided();
   }
 
   /// The same value under another name of its point.
@@ -128,13 +142,23 @@ public record Value(
         .collect(Collectors.joining(", "));
   }
 
+  /// The number, flagged if it is not compared.
+  public String marked() {
+    return number() + (isUncompared() ? "?" : "");
+  }
+
+  /// Where it stands, for a narrow place: `best`, `1.61×` or `~`. A ratio to a baseline says which way it goes.
+  public String remark() {
+    if (!placing.hasRatio() || placing.kind() == Placing.Kind.NO_DIFFERENCE) {
+      return placing.kind().brief();
+    }
+    return isOfBaseline ? placing.brief() : placing.ratioText();
+  }
+
   /// The number for a table that has no room for verdicts: flagged if it is not compared, and with its ratio to a
   /// baseline.
   public String flagged() {
-    if (isUncompared()) {
-      return number() + "?";
-    }
-    String ratio = isOfBaseline ? placing.brief() : "";
-    return ratio.isEmpty() ? number() : number() + " (" + ratio + ")";
+    String ratio = isOfBaseline && !isUncompared() ? placing.brief() : "";
+    return ratio.isEmpty() ? marked() : number() + " (" + ratio + ")";
   }
 }

@@ -9,7 +9,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.metric.Headlines;
-import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.verdict.Obstacle;
@@ -53,6 +52,11 @@ public record ValueTable(
       String name = Headlines.noun(metric).replace(" latency ", " ").replace("mean space", "space");
       String unit = name.equals("space amplification") ? "per live byte" : metric.unit();
       return new Column(name, UNITS.getOrDefault(metric, unit));
+    }
+
+    /// Name and unit, for a data table.
+    public String heading() {
+      return unit.isEmpty() ? name : name + ", " + unit;
     }
 
     /// Name and unit in one line.
@@ -111,12 +115,22 @@ public record ValueTable(
       });
     }
 
+    /// The numbers, for a place that has the verdict of the first beside them.
+    public String numbers() {
+      return text(this::numberOf);
+    }
+
+    /// One of those.
+    public String numberOf(Value value) {
+      return value.equals(first()) ? value.number() : value.marked();
+    }
+
     /// The first value with its interval, and then the peak, if it has one.
     public String withInterval() {
       if (isEmpty() || first().withInterval().equals(first().number())) {
-        return text(Value::number);
+        return numbers();
       }
-      return first().withInterval() + (values.size() == 1 ? "" : ", peak " + values.getLast().number());
+      return first().withInterval() + (values.size() == 1 ? "" : ", peak " + numberOf(values.getLast()));
     }
   }
 
@@ -166,6 +180,11 @@ public record ValueTable(
         .map(row -> new Row("", row.name, "", row.fields.stream().flatMap(field -> field.values.stream())
             .filter(value -> shown.contains(value.metric())).map(Field::of).toList(), ""))
         .filter(row -> !row.fields.isEmpty()).toList();
+  }
+
+  /// The note on the rows that [#rowsOf] lacks; may be empty.
+  public String omissionsOf(Metric metric) {
+    return hasDesignsAcross() ? new WorkloadTable(rivals, metrics).omissionsOf(metric) : "";
   }
 
   /// The values that are present, row by row.

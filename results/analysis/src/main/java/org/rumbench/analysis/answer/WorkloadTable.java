@@ -109,12 +109,18 @@ final class WorkloadTable {
     List<Row> rows = sections.stream().flatMap(section -> rows(section).stream()).toList();
     List<Column> columns = designs.stream().map(design -> new Column(design, "")).toList();
     ValueTable table =
-        new ValueTable(rivals, metrics(), Orientation.DESIGNS_ACROSS, columns, rows, List.of(omissions()), "");
+        new ValueTable(rivals, metrics(), Orientation.DESIGNS_ACROSS, columns, rows, List.of(omissions(omitted)), "");
     return table.withNotes(TableNotes.ofWorkloads(table, workloads));
   }
 
+  /// The note on the rows of one metric that are not shown; may be empty. Call it once.
+  String omissionsOf(Metric metric) {
+    sections.stream().filter(section -> section.metrics.contains(metric)).forEach(this::rows);
+    return omissions(omitted.stream().filter(value -> value.metric().equals(metric)).toList());
+  }
+
   /// Such as `Not shown: write amplification for YCSB C (no writes).`
-  private String omissions() {
+  private static String omissions(List<Value> omitted) {
     List<String> clauses = Groups.grouped(omitted, value -> value.metric() + value.verdict()).values().stream()
         .map(same -> "%s for %s (%s)".formatted(Headlines.noun(same.getFirst().metric()),
             Names.list(same.stream().map(Value::point).toList()), same.getFirst().verdict()))
@@ -156,18 +162,12 @@ final class WorkloadTable {
       return Optional.empty();
     }
     List<Field> fields = designs.stream()
-        .map(design -> shown.stream().map(metric -> value(metric, name, point, design)).toList())
+        .map(design -> shown.stream().map(metric -> Value.of(rivals, metric, design, point, name)).toList())
         .map(values -> new Field(values, shown.size() > 1 ? section.form : "%s"))
         .toList();
     boolean lacksP999 = metrics.contains(Metric.READ_P999) && !shown.contains(Metric.READ_P999);
     String qualifier = qualifier(point, shown.getFirst()) + (lacksP999 ? ", p99" : "");
     return Optional.of(new Row(section.title, name + qualifier, "", fields, ""));
-  }
-
-  private Value value(Metric metric, String name, List<CellSummary> point, String design) {
-    return point.stream().filter(each -> each.design().equals(design)).findFirst()
-        .map(own -> Value.of(rivals, metric, own).at(name))
-        .orElse(Value.notRun(metric, name, design));
   }
 
   /// Says that the reads are scans, and at which rate a latency was measured.

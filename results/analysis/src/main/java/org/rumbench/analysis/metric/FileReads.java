@@ -94,12 +94,6 @@ public final class FileReads {
         .anyMatch(row -> row.purpose().equals(SCAN) && row.readCalls() > 0);
   }
 
-  /// Whether the cell ran scans whose reads were not counted.
-  public static boolean omitScans(Cell cell) {
-    return !countScans(cell) && cell.phases().stream().flatMap(phase -> phase.operations().stream())
-        .anyMatch(each -> each.operation().equals(SCAN) && each.successful() > 0);
-  }
-
   /// As [#perScan] for bytes; empty if they may lack the alignment of direct reads.
   static OptionalDouble bytesPerScan(Cell cell) {
     return omitAlignment(cell)

@@ -40,6 +40,9 @@ public final class MissingValue {
     }
     if (metric.isLatency() || metric.equals(Metric.SCAN_P50)) {
       boolean lacksPhase = metric.isLatency() && cell.phase(OfferedRate.phaseOf(metric)).isEmpty();
+      if (!lacksPhase && cell.studyResults().keySet().stream().anyMatch(name -> metric.key().startsWith(name + "."))) {
+        return Absence.FEW_SAMPLES;
+      }
       return ScarcePercentiles.reason(metric, cell)
           .orElse(lacksPhase ? Absence.NO_LATENCY_PHASE : Absence.NOT_MEASURED);
     }

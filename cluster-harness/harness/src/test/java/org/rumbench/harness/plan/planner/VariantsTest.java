@@ -52,7 +52,7 @@ class VariantsTest {
         .isEqualTo(plan(yaml, "workload.overwrites=12").cells().stream()
             .map(cell -> cell.with(Map.of("whatIf", "true"))).toList());
     assertThat(PlanText.lines(plan)).contains("variants of leveled: large blocks; large memtable")
-        .anyMatch(line -> line.matches("cells: 7, .*: 2 designs and 3 variants, 2 points, 1 repeat"));
+        .contains("cells: 7, for 2 designs and 3 variants, 2 points, 1 repeat");
     assertThat(plan(yaml).notices()).contains("the variants run only with --what-if");
   }
 

@@ -88,7 +88,7 @@ final class ConcurrencyTest {
   @Test
   void thePlanNamesTheRepeatsThatAVerdictNeeds() throws IOException {
     assertThat(PlanText.lines(plan("target=engine", "threads=16").plan()))
-        .anyMatch(line -> line.startsWith("no turns: ") && line.endsWith("--set run.repeats=5"));
+        .anyMatch(line -> line.matches("notice: not measured alternately: .*--set run.repeats=5"));
   }
 
   @Test

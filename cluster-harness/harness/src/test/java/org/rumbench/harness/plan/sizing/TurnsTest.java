@@ -37,11 +37,11 @@ class TurnsTest {
 
   @Test
   void thePlanSaysHowTheCellsRun() throws IOException {
-    assertThat(plan()).anyMatch(line -> line.startsWith("cells: 2, in turns"));
-    assertThat(plan("storage=channel", "workload.spec=c")).anyMatch(line -> line.contains(", in turns"));
-    assertThat(plan("storage=channel", "turns=on")).anyMatch(line -> line.contains(", in turns"));
-    assertThat(plan("turns=off")).noneMatch(line -> line.contains("turns"));
-    assertThat(plan("engines=leveled")).noneMatch(line -> line.contains("turns"));
+    assertThat(plan()).contains("order: alternately");
+    assertThat(plan("storage=channel", "workload.spec=c")).contains("order: alternately");
+    assertThat(plan("storage=channel", "turns=on")).contains("order: alternately");
+    assertThat(plan("turns=off")).noneMatch(line -> line.matches(".*(turns|alternately).*"));
+    assertThat(plan("engines=leveled")).noneMatch(line -> line.matches(".*(turns|alternately).*"));
   }
 
   @Test
@@ -78,6 +78,6 @@ class TurnsTest {
   void cellsThatCannotTakeTurnsRunOneAfterAnother(String setting, String reason) throws IOException {
     assertThat(plan(setting, "run.rate=100"))
         .anyMatch(line -> line.contains("one after another"))
-        .anyMatch(line -> line.startsWith("no turns: ") && line.contains(reason));
+        .anyMatch(line -> line.startsWith("notice: not measured alternately: ") && line.contains(reason));
   }
 }
