@@ -13,8 +13,6 @@ settings:
   floor: false
   workload: {spec: a, records: 20000, update: whole-record, autoOverwrites: 6, fitWarmUp: true}
   memory.autoRatio: 5
-  # File reads are counted above the page cache, so direct reads would only take longer.
-  storage: channel
   max: {seconds: 1}
 phases: [max]
 timings: false

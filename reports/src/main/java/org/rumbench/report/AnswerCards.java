@@ -222,6 +222,10 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
       case "file-reads" -> "file reads per get";
       case "scan-file-reads" -> "file reads per scan";
       case "request-file-reads" -> "file reads per get or scan, at one replica";
+      case "disk-reads" -> "per get";
+      case "scan-disk-reads" -> "per scan";
+      case "request-disk-reads" -> "per get or scan, at one replica";
+      case "cluster-disk-reads" -> "of all replicas per get";
       case "read-bytes" -> "file bytes per byte returned";
       case "read-before-write" -> "file bytes per write" + perReplica(view);
       case "engine-space" -> "disk bytes per live byte" + perReplica(view);

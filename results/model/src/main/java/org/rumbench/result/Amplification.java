@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param steady the counted part of the window; only at the engines and the point warmUp, of an aged store.
 /// @param scanCycles the counted scans; only at the engines and the point warmUp, of an aged store that is scanned and
 ///     hardly written.
+/// @param diskReads the reads that reached a disk; only at the engines of a simulation with a modelled device, and
+///     absent in older runs.
 public record Amplification(
     Layer layer,
     String point,
@@ -26,14 +28,15 @@ public record Amplification(
     @Nullable TableWrites tableWrites,
     @Nullable TableReads tableReads,
     @Nullable SteadyWindow steady,
-    @Nullable ScanCycles scanCycles) {
+    @Nullable ScanCycles scanCycles,
+    @Nullable DiskReads diskReads) {
 
   /// Without a steady window.
   public Amplification(
       Layer layer, String point, @Nullable WriteAmplification write, @Nullable ReadAmplification read,
       SpaceAmplification space, @Nullable MemoryOverhead memory, @Nullable TableWrites tableWrites,
       @Nullable TableReads tableReads) {
-    this(layer, point, write, read, space, memory, tableWrites, tableReads, null, null);
+    this(layer, point, write, read, space, memory, tableWrites, tableReads, null, null, null);
   }
 
   /// Point at the end of the last phase, background work still owed.
@@ -59,12 +62,19 @@ public record Amplification(
   public Amplification withSampled(@Nullable SampledSpace sampled) {
     return new Amplification(layer, point, write, read, new SpaceAmplification(space.allocatedBytes(),
         space.liveBytes(), space.indeterminateBytes(), space.allocatedOverLiveRatio(), sampled), memory, tableWrites,
-        tableReads, steady, scanCycles);
+        tableReads, steady, scanCycles, diskReads);
   }
 
   /// Returns this with the scans that were counted between bursts of overwrites.
   public Amplification withScanCycles(ScanCycles cycles) {
-    return new Amplification(layer, point, write, read, space, memory, tableWrites, tableReads, steady, cycles);
+    return new Amplification(
+        layer, point, write, read, space, memory, tableWrites, tableReads, steady, cycles, diskReads);
+  }
+
+  /// Returns this with the reads that reached a disk.
+  public Amplification withDiskReads(@Nullable DiskReads reads) {
+    return new Amplification(
+        layer, point, write, read, space, memory, tableWrites, tableReads, steady, scanCycles, reads);
   }
 
   /// Returns this with the write amplification and the mean space of a steady window.
@@ -72,7 +82,7 @@ public record Amplification(
     WriteAmplification steadyWrite =
         write == null ? null : write.withSteady(window, WriteAmplification.of(Layer.ENGINE, point, ledger));
     Amplification result = new Amplification(layer, point, steadyWrite, read, space, memory, tableWrites, tableReads,
-        layer == Layer.ENGINE ? window : null, scanCycles);
+        layer == Layer.ENGINE ? window : null, scanCycles, diskReads);
     SampledSpace sampled = space.sampled();
     WindowBlock whole = window.whole();
     return sampled == null ? result : result.withSampled(new SampledSpace(

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// @param variedSettings the settings of the method that its point or sweep set.
 /// @param countedGrowth records that the counted writes were to add, per loaded record; only for a workload that hardly
 ///     writes and only inserts, and absent in older runs.
+/// @param hasLoadPauses whether the load paused for compaction; absent in older runs, whose loads did not.
 public record CellMethod(
     StoreRole store, double ageingOverwrites, double preconditioningOverwrites, double countedOverwrites,
     boolean hasForcedFlushes, long jitWarmUpSeconds, boolean hasIdlePriority, List<String> variedSettings,
-    @Nullable Double countedGrowth) {
+    @Nullable Double countedGrowth, @Nullable Boolean hasLoadPauses) {
   /// Copies the list.
   public CellMethod {
     variedSettings = List.copyOf(variedSettings);

@@ -1,6 +1,5 @@
 package org.rumbench.result;
 
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What a design's own cost model said of a figure, before the design ran, beside the measured one.
@@ -36,9 +35,7 @@ public record ForecastFigure(
       case SOURCES_PER_READ -> read == null ? null : read.sourcesPerRead();
       case SETTLED_SPACE -> settled.space().allocatedOverLiveRatio();
       case AVERAGE_SPACE -> space == null ? null : Ratio.of(space.averageBytes(), (double) settled.space().liveBytes());
-      case PEAK_SPACE -> space == null ? null : Ratio.of(
-          Objects.requireNonNullElse(space.countedPeakBytes(), space.peakBytes()),
-          Objects.requireNonNullElse(space.liveAtPeakBytes(), settled.space().liveBytes()));
+      case PEAK_SPACE -> space == null ? null : space.peakOfReplica(settled.space().liveBytes());
     };
   }
 }

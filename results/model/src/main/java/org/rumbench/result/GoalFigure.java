@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Figure of a cell that a [Goal] is about.
@@ -30,7 +31,7 @@ public enum GoalFigure {
   WRITE_OVER_CLEANING_COST("write-over-cleaning-cost", false),
   /// Allocated over live bytes after the same work, all background work done.
   SETTLED_SPACE("engine-space", false),
-  /// Largest allocation of the timeline after loading over live bytes; without timings, that of the counted window.
+  /// Largest allocation of any replica over its live bytes, in the window of the mean space.
   PEAK_SPACE("engine-space-peak", false),
   /// Largest resident total of the engine's memory in the timeline after loading, in bytes.
   PEAK_MEMORY("memory-peak", false);
@@ -83,7 +84,7 @@ public enum GoalFigure {
       case WRITE_AMPLIFICATION -> cell.comparable(Layer.ENGINE).filter(_ -> !cell.lacksWriteAmplification())
           .map(Amplification::writtenPerClientByte).orElse(null);
       case SETTLED_SPACE -> cell.comparable(Layer.ENGINE).map(each -> each.space().allocatedOverLiveRatio()).orElse(null);
-      case PEAK_SPACE -> peakSpace(cell);
+      case PEAK_SPACE -> peakSpace(cell, SpaceUse::peakOfReplica);
       case PEAK_MEMORY -> peakMemory(cell);
     };
     return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
@@ -105,17 +106,14 @@ public enum GoalFigure {
     return cell.amplification(Layer.ENGINE, Amplification.SETTLED);
   }
 
-  private static @Nullable Double peakSpace(Cell cell) {
+  /// One of a cell's two peaks of space, given the live bytes at the end of its window.
+  public static @Nullable Double peakSpace(Cell cell, BiFunction<SpaceUse, Long, @Nullable Double> peak) {
     SpaceUse space = cell.space();
-    Long countedBytes = space == null ? null : space.countedPeakBytes();
-    if (space != null && countedBytes != null) {
-      return Optional.ofNullable(space.liveAtPeakBytes())
-          .or(() -> cell.comparable(Layer.ENGINE).map(each -> each.space().liveBytes()))
-          .map(liveBytes -> Ratio.of(countedBytes, liveBytes)).orElse(null);
+    if (space == null) {
+      return null;
     }
-    return space == null
-        ? null
-        : settled(cell).map(each -> Ratio.of(space.peakBytes(), each.space().liveBytes())).orElse(null);
+    Optional<Amplification> end = space.countedPeakBytes() == null ? settled(cell) : cell.comparable(Layer.ENGINE);
+    return end.map(each -> peak.apply(space, each.space().liveBytes())).orElse(null);
   }
 
   private static @Nullable Double peakMemory(Cell cell) {

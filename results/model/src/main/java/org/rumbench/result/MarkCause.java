@@ -37,5 +37,7 @@ public enum MarkCause {
   /// A cell failed because the host ran out of disk space or open files, or killed its process.
   HOST_RESOURCES,
   /// The files of a user's engine kept all that was written to them, as those of a store without compaction do.
-  UNRECLAIMED_SPACE
+  UNRECLAIMED_SPACE,
+  /// A simulated closed loop at the default concurrency neither kept a disk busy nor waited for its engines.
+  IDLE_STORE
 }

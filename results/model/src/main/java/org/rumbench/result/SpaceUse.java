@@ -1,6 +1,7 @@
 package org.rumbench.result;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -11,26 +12,40 @@ import org.jspecify.annotations.Nullable;
 /// @param averageBytes mean of the means of the timeline's rows.
 /// @param burstBytes at the end of the last phase.
 /// @param settledBytes after draining.
-/// @param countedPeakBytes largest sample in the window of the mean space; it gives the peak space amplification
-///     in a run without timings, and for a workload that hardly writes to an aged or growing store.
+/// @param countedPeakBytes largest sum of all nodes in the window of the mean space; absent in most older runs.
 /// @param liveAtPeakBytes live bytes of all copies at that sample; only for a growing store, whose largest sample is
 ///     the one with the most space per live byte.
+/// @param replicaPeak the fullest disk in that window; absent in older runs, whose peak is that of the sum.
 public record SpaceUse(
     long peakBytes,
     double averageBytes,
     long burstBytes,
     long settledBytes,
     @Nullable Long countedPeakBytes,
-    @Nullable Long liveAtPeakBytes) {
-
-  /// Of a run with timings.
+    @Nullable Long liveAtPeakBytes,
+    @Nullable ReplicaPeak replicaPeak) {
+  /// Without the peaks of a counted window.
   public SpaceUse(long peakBytes, double averageBytes, long burstBytes, long settledBytes) {
-    this(peakBytes, averageBytes, burstBytes, settledBytes, null, null);
+    this(peakBytes, averageBytes, burstBytes, settledBytes, null, null, null);
   }
 
-  /// The same with the peak of the counted window.
-  public SpaceUse withCountedPeak(long bytes, @Nullable Long liveBytes) {
-    return new SpaceUse(peakBytes, averageBytes, burstBytes, settledBytes, bytes, liveBytes);
+  /// The same with the peaks of the counted window.
+  public SpaceUse withCountedPeak(long bytes, @Nullable Long liveBytes, @Nullable ReplicaPeak ofReplica) {
+    return new SpaceUse(peakBytes, averageBytes, burstBytes, settledBytes, bytes, liveBytes, ofReplica);
+  }
+
+  /// The peak of all nodes together, over the live bytes of all copies. Those are `endLiveBytes` unless they grew.
+  public @Nullable Double peakOfSum(long endLiveBytes) {
+    return Ratio.of(Objects.requireNonNullElse(countedPeakBytes, peakBytes),
+        Objects.requireNonNullElse(liveAtPeakBytes, endLiveBytes));
+  }
+
+  /// The peak of the fullest node, over an equal share of those live bytes.
+  public @Nullable Double peakOfReplica(long endLiveBytes) {
+    return replicaPeak == null
+        ? peakOfSum(endLiveBytes)
+        : Ratio.of(replicaPeak.allocatedBytes() * replicaPeak.nodes(),
+            Objects.requireNonNullElse(replicaPeak.liveBytes(), endLiveBytes));
   }
 
   /// Returns the space used by a cell according to its timeline rows; other rows are passed over.

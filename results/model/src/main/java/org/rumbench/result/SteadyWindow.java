@@ -1,6 +1,7 @@
 package org.rumbench.result;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,14 @@ public record SteadyWindow(
 
   private @Nullable BlockInterval interval(Function<WindowBlock, Double> metric, double minReach) {
     return BlockInterval.of(metric.apply(whole()), blocks.stream().map(metric).toList(), minReach);
+  }
+
+  /// The disk reads per get, where [#fileReads] has an interval and the disks were counted.
+  public @Nullable BlockInterval diskReads() {
+    return fileReads == null || whole().diskReads() == null
+        ? null
+        : interval(block -> Objects.requireNonNullElse(block.diskReads(), 0L) / (double) block.pointReads(),
+            MIN_READS_REACH);
   }
 
   /// All blocks as one.

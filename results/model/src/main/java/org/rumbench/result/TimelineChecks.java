@@ -50,6 +50,9 @@ final class TimelineChecks {
       long countedBytes = Objects.requireNonNullElse(space.countedPeakBytes(), 0L);
       findings.check(countedBytes <= peakBytes, Relation.RANGE, place + " space.countedPeakBytes",
           countedBytes + " is above the peak " + peakBytes);
+      long replicaBytes = space.replicaPeak() == null ? 0 : space.replicaPeak().allocatedBytes();
+      findings.check(replicaBytes <= peakBytes, Relation.RANGE, place + " space.replicaPeak.allocatedBytes",
+          replicaBytes + " is above the peak " + peakBytes);
     }
     MemoryUse memory = cell.memory();
     if (memory != null) {

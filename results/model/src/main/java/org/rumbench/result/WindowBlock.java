@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A quarter of the counted operations, over all engines. Samples are taken while no background work is pending.
 /// Counters start with the window.
@@ -16,9 +18,10 @@ import java.util.function.Function;
 /// @param liveBytes live key and value bytes, of every copy.
 /// @param pointReads point reads in this block.
 /// @param fileReads their reads of files.
+/// @param diskReads their reads of simulated disks; absent without those, and in older runs.
 public record WindowBlock(
     Trend clientBytes, SortedMap<String, Trend> writtenBytes, Trend backgroundReadBytes, Trend usedBytes,
-    Trend liveBytes, long pointReads, long fileReads) {
+    Trend liveBytes, long pointReads, long fileReads, @Nullable Long diskReads) {
 
   /// Copies the map.
   public WindowBlock {
@@ -34,7 +37,8 @@ public record WindowBlock(
     return new WindowBlock(join.apply(WindowBlock::clientBytes), written, join.apply(WindowBlock::backgroundReadBytes),
         join.apply(WindowBlock::usedBytes), join.apply(WindowBlock::liveBytes),
         blocks.stream().mapToLong(WindowBlock::pointReads).sum(),
-        blocks.stream().mapToLong(WindowBlock::fileReads).sum());
+        blocks.stream().mapToLong(WindowBlock::fileReads).sum(),
+        blocks.stream().flatMap(block -> Stream.ofNullable(block.diskReads)).reduce(Long::sum).orElse(null));
   }
 
   Trend written(String purpose) {

@@ -20,7 +20,7 @@ final class SteadyWindowTest {
   private static List<WindowBlock> blocks(DoubleUnaryOperator written, DoubleUnaryOperator used) {
     return IntStream.range(0, BlockInterval.BLOCKS)
         .mapToObj(block -> new WindowBlock(fit(block, x -> x), new TreeMap<>(Map.of("MERGE", fit(block, written))),
-            Trend.ZERO, fit(block, used), new Trend(1, 0), 100, 80))
+            Trend.ZERO, fit(block, used), new Trend(1, 0), 100, 80, null))
         .toList();
   }
 

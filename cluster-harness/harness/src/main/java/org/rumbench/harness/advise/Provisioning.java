@@ -96,6 +96,6 @@ final class Provisioning {
 
   private static DeviceModel withRates(DeviceModel volume, long iops, long bytesPerSecond) {
     return new DeviceModel(volume.cost(), bytesPerSecond, bytesPerSecond, iops, iops, volume.latencyNanos(),
-        volume.writeLatencyNanos(), volume.syncNanos(), volume.burstNanos());
+        volume.writeLatencyNanos(), volume.syncNanos(), volume.burstNanos(), volume.byteBurstNanos());
   }
 }

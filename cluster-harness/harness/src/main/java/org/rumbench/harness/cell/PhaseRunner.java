@@ -5,13 +5,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.harness.targets.SimulatedLimits;
+import org.rumbench.result.Mark;
 import org.rumbench.result.Marks;
 import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
@@ -95,7 +99,7 @@ record PhaseRunner(
       } else {
         stage.target().settle();
       }
-      assembly.onSettledAfter(phase, (stage.time().loop().nanos() - startNanos) / 1e9);
+      assembly.onWaited(phase, startNanos);
     }
   }
 
@@ -105,6 +109,13 @@ record PhaseRunner(
     stage.target().setDeletionsLimited(false);
     stage.target().settle();
     stage.target().setDeletionsLimited(true);
+  }
+
+  /// The warning on a simulated closed loop that ends now.
+  Optional<Mark> limitOfLoop(SimulatedLimits limits, String phase) {
+    return order.script().chosenLoops().contains(phase)
+        ? limits.mark(phase)
+        : limits.markOfDefaultLoop(phase, order.settings().longOf(phase + PhasePlan.IN_FLIGHT));
   }
 
   /// Reports a finished phase, and writes the cell so far in case this process is killed.

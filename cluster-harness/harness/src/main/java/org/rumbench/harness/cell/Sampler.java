@@ -11,6 +11,7 @@ import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.EventLog;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.result.SpaceUse;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot;
 import org.rumbench.workload.LiveBytes;
@@ -59,13 +60,6 @@ final class Sampler implements AutoCloseable {
   /// A pause of a node's JVM, or of this one if `node` is empty, in seconds since the begin of the cell.
   record GcPause(String phase, String node, double beginSeconds, double endSeconds) {}
 
-  /// The allocated and the live bytes of one sample.
-  record Peak(long allocatedBytes, long liveBytes) {
-    double ratio() {
-      return allocatedBytes / (double) Math.max(1, liveBytes);
-    }
-  }
-
   private static final double BORDER_SECONDS = 0.05;
 
   private final MeasuredTarget target;
@@ -82,8 +76,7 @@ final class Sampler implements AutoCloseable {
   private long lastPeriod;
   private @Nullable SpaceMeter meter;
   private boolean isMeanOfPauses;
-  private long meteredPeakBytes;
-  private Peak relativePeak = new Peak(0, 0);
+  private SpacePeaks peaks = new SpacePeaks(false);
   private volatile boolean isSpaceDue;
 
   /// Starts with no phase; `startNanos` is when the cell began.
@@ -124,7 +117,8 @@ final class Sampler implements AutoCloseable {
 
   /// Starts to average the space. The driver's operations must go to the result. With `isInPauses`, the mean has only
   /// the samples of [#sampleSpace], of which the first must follow at once; else it starts with the latest look.
-  synchronized OperationObserver openSpace(LiveBytes liveBytes, int copies, boolean isInPauses) {
+  synchronized OperationObserver openSpace(LiveBytes liveBytes, int copies, boolean isInPauses, boolean isGrowing) {
+    peaks = new SpacePeaks(isGrowing);
     isMeanOfPauses = isInPauses;
     meter = new SpaceMeter(liveBytes, copies, () -> {
       isSpaceDue = true;
@@ -163,28 +157,21 @@ final class Sampler implements AutoCloseable {
       Second row = row();
       long spaceBytes = now.stream().mapToLong(Sampler::allocated).sum();
       row.peakSpaceBytes = Math.max(row.peakSpaceBytes, spaceBytes);
-      meterPeak(spaceBytes);
+      meterPeak(now);
       row.memoryBytes = Math.max(row.memoryBytes, now.stream().mapToLong(Sampler::resident).sum());
     }
     return now;
   }
 
-  private void meterPeak(long spaceBytes) {
+  private void meterPeak(List<NodeSample> nodes) {
     if (meter != null) {
-      meteredPeakBytes = Math.max(meteredPeakBytes, spaceBytes);
-      Peak now = new Peak(spaceBytes, meter.liveBytes());
-      relativePeak = now.ratio() > relativePeak.ratio() ? now : relativePeak;
+      peaks.add(nodes, meter.liveBytes());
     }
   }
 
-  /// The most allocated bytes between [#openSpace] and [#closeSpace].
-  synchronized long meteredPeakBytes() {
-    return meteredPeakBytes;
-  }
-
-  /// The sample of that window with the most allocated bytes per live byte.
-  synchronized Peak relativePeak() {
-    return relativePeak;
+  /// A cell's space with the peaks between [#openSpace] and [#closeSpace].
+  synchronized SpaceUse withPeaks(SpaceUse space) {
+    return peaks.addedTo(space);
   }
 
   private synchronized void onTick() {
@@ -236,7 +223,7 @@ final class Sampler implements AutoCloseable {
       row.stallMillis += window.stallNanos() / 1e6;
     }
     row.lookAtSpace(space);
-    meterPeak(space);
+    meterPeak(now);
     row.memoryBytes = Math.max(row.memoryBytes, memory);
     for (GcPauses.Pause pause : time.takeGcPauses()) {
       row.gcMillis += pause.endMillis() - pause.beginMillis();

@@ -13,6 +13,7 @@ import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.CellScript.Kind;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.BlockInterval;
+import org.rumbench.result.DiskReads;
 import org.rumbench.result.LedgerRow;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.Phase;
@@ -31,15 +32,17 @@ final class WindowRecorder implements OperationObserver {
   private final long samplesPerBlock;
   private final List<NodeSample> begin;
   private final LongSupplier liveBytes;
+  private final DiskReadCounter diskReads;
   private final List<WindowBlock> blocks = new ArrayList<>();
   private final BitSet writtenRecords = new BitSet();
   private OpenBlock open;
 
   /// `begin` has the counters at the start of the window, and `liveBytes` counts every copy.
-  WindowRecorder(long samplesPerBlock, List<NodeSample> begin, LongSupplier liveBytes) {
+  WindowRecorder(long samplesPerBlock, List<NodeSample> begin, LongSupplier liveBytes, DiskReadCounter diskReads) {
     this.samplesPerBlock = samplesPerBlock;
     this.begin = begin;
     this.liveBytes = liveBytes;
+    this.diskReads = diskReads;
     this.open = new OpenBlock(begin);
   }
 
@@ -76,6 +79,7 @@ final class WindowRecorder implements OperationObserver {
 
   private final class OpenBlock {
     private final List<NodeSample> first;
+    private final Optional<DiskReads> diskReadsBefore = diskReads.counted();
     private final Trend.Fit client = new Trend.Fit(samplesPerBlock);
     private final Map<String, Trend.Fit> written = new TreeMap<>();
     private final Trend.Fit backgroundRead = new Trend.Fit(samplesPerBlock);
@@ -118,8 +122,10 @@ final class WindowRecorder implements OperationObserver {
       }
       SortedMap<String, Trend> purposes = new TreeMap<>();
       written.forEach((purpose, fit) -> purposes.put(purpose, fit.trend()));
-      return new WindowBlock(
-          client.trend(), purposes, backgroundRead.trend(), used.trend(), live.trend(), pointReads, fileReads);
+      Optional<Long> ofDisks =
+          diskReadsBefore.flatMap(before -> diskReads.counted().map(now -> now.since(before).ofGets()));
+      return new WindowBlock(client.trend(), purposes, backgroundRead.trend(), used.trend(), live.trend(), pointReads,
+          fileReads, ofDisks.orElse(null));
     }
   }
 }

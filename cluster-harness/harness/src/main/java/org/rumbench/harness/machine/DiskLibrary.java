@@ -86,7 +86,8 @@ public final class DiskLibrary {
         Math.max(Device.MAX_REQUEST_PAGES * Device.PAGE_BYTES, Math.round(host.dirtyShare() * host.cacheBytes()));
     LongStream model = LongStream.of(device.readBytesPerSecond(), device.writeBytesPerSecond(), device.readIops(),
         device.writeIops(), device.latencyNanos(), device.writeLatencyNanos(), device.syncNanos(), device.burstNanos(),
-        host.writeBackBytes(), host.writeBackDepth(), host.totalWriteBackDepth(), dirtyLimitBytes, dilation);
+        device.byteBurstNanos(), host.writeBackBytes(), host.writeBackDepth(), host.totalWriteBackDepth(),
+        dirtyLimitBytes, dilation);
     Map<String, String> environment = process.environment();
     environment.keySet().removeIf(name -> name.startsWith("RUMBENCH_DISK_"));
     environment.merge("LD_PRELOAD", path().toString(), (others, own) -> own + ":" + others);

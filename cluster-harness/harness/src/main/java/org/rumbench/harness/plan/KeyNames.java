@@ -14,6 +14,8 @@ public final class KeyNames {
   public static final String SHARED_PREFIX = ENGINE_PREFIX + "*.";
   /// The setting that chooses the target.
   public static final String TARGET = "target";
+  /// The setting of the requests at once in every closed loop.
+  public static final String THREADS = "threads";
   /// The setting that selects some of an experiment's named points.
   public static final String POINTS = "points";
 

@@ -42,6 +42,8 @@ public record PhasePlan(
 
   /// Ends the key of whether a phase ends by waiting for the compaction backlog.
   public static final String SETTLE = ".settle";
+  /// Follows the name of a phase, or of the load, in the key of its concurrent requests.
+  public static final String IN_FLIGHT = ".inFlight";
 
   /// Ends the key of a ramp's peak rate over its base rate.
   public static final String PEAK = ".peakFactor";

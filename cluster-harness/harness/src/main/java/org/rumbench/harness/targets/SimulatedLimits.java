@@ -1,23 +1,42 @@
 package org.rumbench.harness.targets;
 
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.simulation.SimCluster;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.sim.Device;
+import org.rumbench.storage.sim.SimPageCache;
 
-/// Finds out whether the modelled CPU or a link of a simulation has been saturated since this object was made. One
-/// owner.
+/// Finds out what has limited a simulation since this object was made: the harness, a disk or an engine. One owner.
 public final class SimulatedLimits {
   private static final double MAX_BUSY_SHARE = 0.85;
+  /// A store that could have served a tenth more has not shown its throughput.
+  private static final double MIN_DISK_SHARE = 0.9;
+  private static final double MIN_STALLED_SHARE = 1 - MIN_DISK_SHARE;
+  /// With shorter waits for compaction, most of a load's time is still the client's.
+  private static final double MIN_WAITING_SHARE = 0.5;
+  /// The remedy for too few requests in flight multiplies them by this.
+  private static final int DEEPER = 8;
 
+  private final SimulatedTarget target;
   private final SimCluster cluster;
   private final long startNanos;
   private final SortedMap<String, Long> cpuAtStartNanos;
   private final SortedMap<String, Long> linksAtStartNanos;
+  private final Map<String, Long> disksAtStartNanos;
+  private final Map<String, Long> stallsAtStartNanos;
+  private final long waitAtStartNanos;
 
   private record Busy(String part, double share) {
     double percent() {
@@ -25,17 +44,21 @@ public final class SimulatedLimits {
     }
   }
 
-  private SimulatedLimits(SimCluster cluster) {
-    this.cluster = cluster;
+  private SimulatedLimits(SimulatedTarget target) {
+    this.target = target;
+    this.cluster = target.cluster();
     this.startNanos = cluster.runtime().nanos();
     this.cpuAtStartNanos = cluster.runtime().cpuNanos();
     this.linksAtStartNanos = cluster.network().busyNanos();
+    this.disksAtStartNanos = diskNanos();
+    this.stallsAtStartNanos = stallNanos();
+    this.waitAtStartNanos = target.compactionWaitNanos();
   }
 
   /// Empty on the real clock.
   public static Optional<SimulatedLimits> watch(MeasuredTarget target) {
     return target instanceof SimulatedTarget simulated
-        ? Optional.of(new SimulatedLimits(simulated.cluster()))
+        ? Optional.of(new SimulatedLimits(simulated))
         : Optional.empty();
   }
 
@@ -44,6 +67,56 @@ public final class SimulatedLimits {
   public Optional<Mark> mark(String phase) {
     return linkReason().or(this::cpuReason)
         .map(reason -> new Mark(MarkKind.HARNESS_LIMIT, "phase " + phase + ": " + reason).inPhase(phase));
+  }
+
+  /// The same for a closed loop whose `inFlight` nobody chose. If no disk was busy and no engine held it up, its
+  /// throughput is the ceiling of the harness, which is the same for every design.
+  public Optional<Mark> markOfDefaultLoop(String phase, long inFlight) {
+    double waitingShare = (double) (target.compactionWaitNanos() - waitAtStartNanos) / elapsedNanos();
+    if (diskShare() >= MIN_DISK_SHARE || share(stallsAtStartNanos, stallNanos()) >= MIN_STALLED_SHARE
+        || waitingShare >= MIN_WAITING_SHARE) {
+      return mark(phase);
+    }
+    Optional<String> saturation = linkReason().or(this::cpuReason);
+    boolean hasRoom = saturation.isEmpty() && !isCpuBusierThanDisks();
+    String key = phase + PhasePlan.IN_FLIGHT;
+    String reason = saturation.orElseGet(() -> String.format(Locale.ROOT,
+        "%d requests in flight cap the throughput%s; %s", inFlight,
+        disksAtStartNanos.isEmpty() ? "" : ", with no disk over " + (int) Math.ceil(100 * diskShare()) + " % busy",
+        hasRoom ? "raise " + key : "more would saturate the simulated CPU, so use the real clock"));
+    Mark mark = new Mark(MarkKind.HARNESS_LIMIT, MarkCause.IDLE_STORE, "phase " + phase + ": " + reason).inPhase(phase);
+    return Optional.of(hasRoom ? mark.withRemedy(key, DEEPER * inFlight) : mark);
+  }
+
+  /// Whether a higher load would saturate the modelled CPU before any disk.
+  public boolean isCpuBusierThanDisks() {
+    return share(cpuAtStartNanos, cluster.runtime().cpuNanos()) > diskShare();
+  }
+
+  private double diskShare() {
+    return share(disksAtStartNanos, diskNanos());
+  }
+
+  /// What each disk has used of each of its two limits, as time at the full rate.
+  private Map<String, Long> diskNanos() {
+    Map<String, Long> used = new HashMap<>();
+    List<SimPageCache> caches = cluster.pageCaches();
+    for (int disk = 0; disk < caches.size(); disk++) {
+      Device device = caches.get(disk).device();
+      used.put("IOPS of " + disk, Stream.of(IoPurpose.values()).mapToLong(device::usedIopsNanos).sum());
+      used.put("bandwidth of " + disk, Stream.of(IoPurpose.values()).mapToLong(device::usedBandwidthNanos).sum());
+    }
+    return used;
+  }
+
+  /// For how long each node has stalled writes.
+  private Map<String, Long> stallNanos() {
+    return target.sample().stream()
+        .collect(Collectors.toMap(NodeSample::node, node -> node.metrics().stalls().totalNanos()));
+  }
+
+  private double elapsedNanos() {
+    return Math.max(1.0, (double) (cluster.runtime().nanos() - startNanos));
   }
 
   private Optional<String> linkReason() {
@@ -61,11 +134,18 @@ public final class SimulatedLimits {
 
   /// The busiest part, if it is saturated.
   private Optional<Busy> saturated(Map<String, Long> atStartNanos, Map<String, Long> nowNanos) {
-    double elapsedNanos = Math.max(1.0, (double) (cluster.runtime().nanos() - startNanos));
+    return busiest(atStartNanos, nowNanos).filter(busiest -> busiest.share() > MAX_BUSY_SHARE);
+  }
+
+  private double share(Map<String, Long> atStartNanos, Map<String, Long> nowNanos) {
+    return busiest(atStartNanos, nowNanos).map(Busy::share).orElse(0.0);
+  }
+
+  private Optional<Busy> busiest(Map<String, Long> atStartNanos, Map<String, Long> nowNanos) {
+    double elapsedNanos = elapsedNanos();
     return nowNanos.entrySet().stream()
         .map(now -> new Busy(
             now.getKey(), (now.getValue() - atStartNanos.getOrDefault(now.getKey(), 0L)) / elapsedNanos))
-        .max(Comparator.comparingDouble(Busy::share))
-        .filter(busiest -> busiest.share() > MAX_BUSY_SHARE);
+        .max(Comparator.comparingDouble(Busy::share));
   }
 }

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.answer.TimeCurves;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
@@ -16,9 +18,11 @@ import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
+import org.rumbench.result.GoalFigure;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
+import org.rumbench.result.Ratio;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Study;
@@ -36,12 +40,21 @@ public final class BacklogStudy implements Study {
   /// From this share of the time on, a backlog counts as never cleared.
   static final double MAX_BUSY_PERCENT = 95;
 
+  /// The core metric leaves out the measured phases, in which a rate limit defers its work.
+  private static final Metric PEAK_UNDER_LOAD = new Metric(
+      metric("peak-space", "Peak space of all nodes and phases", "×"), MetricFamily.OTHER, BacklogStudy::peakUnderLoad);
+
   private static final List<String> LIMITS = List.of("compactionBytesPerSecond", "mergeBytesPerSecond");
   private static final Key<Boolean> ON = Key.bool(NAME + ".report", false,
       "set tail latency against compaction backlog and stalls in the last phase; always on with a compaction rate limit");
 
   private static MetricSpec metric(String key, String title, String unit) {
     return MetricSpec.of(NAME + "." + key, title, unit, Direction.LOWER, MetricKind.TIMED);
+  }
+
+  private static OptionalDouble peakUnderLoad(Cell cell) {
+    Double peak = GoalFigure.peakSpace(cell, (space, liveBytes) -> Ratio.of(space.peakBytes(), liveBytes));
+    return peak == null ? OptionalDouble.empty() : OptionalDouble.of(peak);
   }
 
   @Override
@@ -89,7 +102,7 @@ public final class BacklogStudy implements Study {
       sentences.add(sentence(design, own, tail));
     }
     blocks.add(new StudyView.MetricTable("Tail, backlog and stalls", summaries, List.of(tail, Metric.WRITE_P99.in(phase),
-        Metric.stored(START), Metric.stored(END), Metric.stored(BUSY), Metric.STALL_TIME, Metric.ENGINE_SPACE_PEAK)));
+        Metric.stored(START), Metric.stored(END), Metric.stored(BUSY), Metric.STALL_TIME, PEAK_UNDER_LOAD)));
     blocks.add(new StudyView.Note("The backlog is each design's own estimate of the bytes that it still has to compact, so "
         + "compare it only within a design. The limit of a built-in tree is lifted while writes are slowed down."));
     boolean isLead = "true".equals(run.record().provenance().configuration().get(ON.name()))

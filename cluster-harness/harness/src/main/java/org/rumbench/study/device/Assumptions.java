@@ -36,6 +36,7 @@ final class Assumptions {
     }
     if (DeviceSettings.model(settings).burstNanos() > 0) {
       values.put(PREFIX + DeviceSettings.BURST, DeviceSettings.BURST.in(settings));
+      values.put(PREFIX + DeviceSettings.BYTE_BURST, DeviceSettings.byteBurstMillis(settings));
     }
     return values;
   }

@@ -5,9 +5,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.rumbench.analysis.metric.ModelledDisk;
 import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.harness.targets.SimulatedLimits;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.sim.Device;
 import org.rumbench.storage.sim.SimPageCache;
@@ -39,6 +42,7 @@ final class DeviceProbe implements Probe {
   private final Map<Device, DeviceUsage> sampled = new LinkedHashMap<>();
   private final Map<Device, DeviceUsage> usageBefore = new LinkedHashMap<>();
   private final Map<Device, DeviceUsage> backgroundBefore = new LinkedHashMap<>();
+  private Optional<SimulatedLimits> limits = Optional.empty();
   private long sampleNanos;
   private long deviceNanos;
   private double peakShare;
@@ -58,6 +62,7 @@ final class DeviceProbe implements Probe {
       usageBefore.put(device, DeviceUsage.of(device));
       backgroundBefore.put(device, DeviceUsage.withoutClientReads(device));
     }
+    limits = SimulatedLimits.watch(context.target());
     deviceNanos = 0;
     peakShare = Double.NaN;
   }
@@ -95,6 +100,8 @@ final class DeviceProbe implements Probe {
     after.forEach((key, value) -> observations.put(prefix + key, (double) (value - before.getOrDefault(key, 0L))));
     observations.put(prefix + DEVICE_NANOS, (double) deviceNanos);
     recordUsage(prefix);
+    limits.filter(SimulatedLimits::isCpuBusierThanDisks)
+        .ifPresent(_ -> observations.put(prefix + ModelledDisk.TOO_FAST, 1.0));
     if (!Double.isNaN(peakShare)) {
       observations.put(prefix + PEAK_SHARE, peakShare);
     }

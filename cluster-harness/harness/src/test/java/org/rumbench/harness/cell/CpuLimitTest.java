@@ -34,8 +34,8 @@ class CpuLimitTest {
       max.inFlight=64 link.slowShare=0 | the thread of client
       device=nvme cpu.cores=1 | the cores of node-0
       max.inFlight=1 | none
-      device=cloud durability=synced | none
-      device=cloud device.burstMillis=1 workload.spec=c device.directReads=true cache=cold | none
+      device=cloud durability=synced max.inFlight=64 | none
+      device=cloud device.burstMillis=1 workload.spec=c device.directReads=true cache=cold max.inFlight=64 | none
       """)
   void aClosedLoopIsMarkedOnlyIfTheCpuCapsIt(String settings, String part) throws IOException {
     Cell cell = TestCells.runLast(directory, EXPERIMENT, settings);

@@ -6,7 +6,8 @@ import java.util.TreeMap;
 import org.rumbench.harness.plan.method.PlannedCell;
 
 /// Starts the cells of tests: in the test's JVM, unless the test is tagged [JvmGuard#FORKS]. Every JVM that it or its
-/// cell starts uses C1 and the serial collector, which halves the CPU time of a short cell.
+/// cell starts uses C1 and the serial collector and leaves its heap untouched, which saves a short cell most of its
+/// CPU time.
 public final class TestCellLauncher implements CellLauncher {
   /// A JVM without JUnit is a `rumbench` that a test has started, to see real processes.
   private static volatile boolean isForking = true;
@@ -25,6 +26,7 @@ public final class TestCellLauncher implements CellLauncher {
     }
     settings.put("jvm.compiler", "c1");
     settings.put("jvm.gc", "serial");
+    settings.put("jvm.preTouch", "false");
     // It would starve a cell beside other tests, and could not be undone in the test's JVM.
     PlannedCell cell = request.cell().with(settings).atNormalPriority();
     CellRequest cheap = new CellRequest(cell, request.output(), request.data(), 0, request.neighbours());

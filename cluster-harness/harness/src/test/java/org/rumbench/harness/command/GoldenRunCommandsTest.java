@@ -98,7 +98,7 @@ class GoldenRunCommandsTest {
     assertSucceeds("report", run);
     assertThat(RunStore.load(run).record().cells()).map(cell -> cell.workload().method()).hasSize(12)
         .doesNotContainNull()
-        .startsWith(new CellMethod(StoreRole.OWN, 0, 0, 1.020006661317427, false, 0, false, List.of(), null));
+        .startsWith(new CellMethod(StoreRole.OWN, 0, 0, 1.020006661317427, false, 0, false, List.of(), null, null));
   }
 
   @Test

@@ -94,6 +94,36 @@ class DiskLibraryTest {
     assertThat(Integer.parseInt(printed.getLast())).as("latencies").isGreaterThanOrEqualTo(minLatencies);
   }
 
+  /// The program writes 2 MiB, and prints its milliseconds. A second's burst of bytes would cover them.
+  @Test
+  @Tag("deep")
+  @EnabledIf("hasCompiler")
+  void theBucketForBytesHasItsOwnDepth(@TempDir Path directory) throws Exception {
+    Path source = Files.writeString(directory.resolve("writer.c"), """
+        #include <fcntl.h>
+        #include <stdio.h>
+        #include <time.h>
+        #include <unistd.h>
+        int main(int count, char **arguments) {
+          static char bytes[2 << 20];
+          struct timespec start, end;
+          int file = open(arguments[1], O_CREAT | O_WRONLY, 0600);
+          clock_gettime(CLOCK_MONOTONIC, &start);
+          if (write(file, bytes, sizeof bytes) < 0 || fsync(file) < 0) return 1;
+          clock_gettime(CLOCK_MONOTONIC, &end);
+          printf("%ld", (end.tv_sec - start.tv_sec) * 1000 + (end.tv_nsec - start.tv_nsec) / 1000000);
+        }
+        """);
+    ProcessBuilder writer = new ProcessBuilder(compiled(source), directory.resolve("a").toString());
+    DeviceModel device = new DeviceModel(
+        DeviceModel.GP3.cost(), 8 << 20, 8 << 20, 1000, 1000, 0, 0, 0, DeviceModel.GP3.burstNanos(), 1_000_000);
+    HostModel host = new HostModel(device, false, 1 << 30, true, 128 << 10, 4096, 0.5, 4, 0, 0);
+    DiskLibrary.preload(writer, host, 1, List.of(directory));
+
+    String printed = writer.start().inputReader(StandardCharsets.UTF_8).readAllAsString();
+    assertThat(Integer.parseInt(printed)).isGreaterThanOrEqualTo(240);
+  }
+
   private static String compiled(Path source) throws Exception {
     String program = source.resolveSibling("program").toString();
     assertThat(new ProcessBuilder("cc", "-O2", "-fPIC", "-U_FORTIFY_SOURCE", "-D_FORTIFY_SOURCE=2", "-o", program,

@@ -31,6 +31,7 @@ import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunJson;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.SpaceUse;
 
 /// What is recorded of a cell's method, and what is compared across methods.
 @Tag("deep")
@@ -105,18 +106,16 @@ class UnequalMethodsTest {
 
   /// Merges cannot keep up with the phase, but the counted window waits for them.
   @Test
-  void aRunWithoutTimingsTakesItsPeakFromTheCountedWindow() throws Exception {
+  void thePeakOfSpaceIsThatOfTheCountedWindow() throws Exception {
     Map<String, String> burst = Map.of("target", "simulated", "run.rate", "5000",
         "engine.bitcask.mergeBytesPerSecond", "256k");
-    RunRecord timed = run("timed", SMALL, burst);
-    RunRecord counted = run("counted", SMALL + "timings: false", burst);
-    Cell cell = counted.cells().getFirst();
+    Cell cell = run("timed", SMALL, burst).cells().getFirst();
+    SpaceUse space = Objects.requireNonNull(cell.space());
 
     assertThat(Metric.ENGINE_SPACE_PEAK.of(cell).orElseThrow())
-        .isGreaterThan(Metric.ENGINE_SPACE_MEAN.of(cell).orElseThrow())
-        .isLessThan(Metric.ENGINE_SPACE_PEAK.of(timed.cells().getFirst()).orElseThrow());
-    assertThat(RunChecks.verify(directory.resolve("counted"))).isEmpty();
-    assertThat(RunComparison.of(timed, counted).summary()).startsWith("measure the base again");
+        .isGreaterThan(Metric.ENGINE_SPACE_MEAN.of(cell).orElseThrow());
+    assertThat(space.countedPeakBytes()).isLessThan(space.peakBytes());
+    assertThat(RunChecks.verify(directory.resolve("timed"))).isEmpty();
   }
 
   private static CellSummary at(RunRecord run, String design) {

@@ -54,7 +54,7 @@ class TailLatencyTest {
   void theForecastAndTheBurstFollowFromTheSetUp(String key, String value, double baseRate, double burstMillis) {
     assertThat(plan(Map.of(key, value)).cells()).map(PlannedCell::configuration).allSatisfy(settings -> {
       assertThat(CommonRate.FORECAST.in(settings)).isEqualTo(baseRate);
-      assertThat(DeviceSettings.BURST.in(settings)).isEqualTo(burstMillis);
+      assertThat(DeviceSettings.byteBurstMillis(settings)).isEqualTo(burstMillis);
     });
   }
 
@@ -237,7 +237,7 @@ class TailLatencyTest {
 
     assertThat(answer(run).table().rows().getFirst().label()).isEqualTo("CPU");
     assertThat(RunText.firstScreen(AnsweredRun.of(run)))
-        .containsIgnoringWhitespaces("reached the limit of the simulated CPU");
+        .containsIgnoringWhitespaces("reached the limit of the simulated client, CPU");
   }
 
   @Test

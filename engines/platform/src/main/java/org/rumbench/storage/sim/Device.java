@@ -87,7 +87,7 @@ public final class Device {
     this.model = model;
     this.isReadsFirst = isReadsFirst;
     this.iops = new TokenBucket(model.burstNanos());
-    this.bandwidth = new TokenBucket(model.burstNanos());
+    this.bandwidth = new TokenBucket(model.byteBurstNanos());
   }
 
   /// Queues a read.

@@ -13,9 +13,10 @@ package org.rumbench.storage.sim;
 /// @param syncNanos           added to each fsync after its write-back, without occupying the device
 /// @param burstNanos          above 0, IOPS and bandwidth are separate token buckets that fill in this time, and the
 ///                            latencies are those of a lone 4 KiB request; needs [Cost#THROTTLED]
+/// @param byteBurstNanos      replaces it for the bandwidth, which a scale model shrinks with the data
 public record DeviceModel(
     Cost cost, long readBytesPerSecond, long writeBytesPerSecond, long readIops, long writeIops, long latencyNanos,
-    long writeLatencyNanos, long syncNanos, long burstNanos) {
+    long writeLatencyNanos, long syncNanos, long burstNanos, long byteBurstNanos) {
   /// A Samsung 970 EVO Plus of 2 TB, with the write rates that it sustains beyond its SLC cache.
   public static final DeviceModel NVME =
       new DeviceModel(Cost.LINEAR, 3_500_000_000L, 1_750_000_000, 620_000, 420_000, 51_000, 13_750, 50_000);
@@ -48,12 +49,20 @@ public record DeviceModel(
   /// Checks the bounds.
   public DeviceModel {
     if (readBytesPerSecond < 1 || writeBytesPerSecond < 1 || readIops < 1 || writeIops < 1 || latencyNanos < 0
-        || writeLatencyNanos < 0 || syncNanos < 0 || burstNanos < 0) {
+        || writeLatencyNanos < 0 || syncNanos < 0 || burstNanos < 0 || byteBurstNanos < 0) {
       throw new IllegalArgumentException("a device needs bandwidths and IOPS of 1 or more, and times of 0 or more");
     }
     if (burstNanos > 0 && cost != Cost.THROTTLED) {
       throw new IllegalArgumentException("a device with a burst must be THROTTLED, but is " + cost);
     }
+  }
+
+  /// A device with one burst for both limits.
+  public DeviceModel(
+      Cost cost, long readBytesPerSecond, long writeBytesPerSecond, long readIops, long writeIops, long latencyNanos,
+      long writeLatencyNanos, long syncNanos, long burstNanos) {
+    this(cost, readBytesPerSecond, writeBytesPerSecond, readIops, writeIops, latencyNanos, writeLatencyNanos,
+        syncNanos, burstNanos, burstNanos);
   }
 
   /// A device without a burst.

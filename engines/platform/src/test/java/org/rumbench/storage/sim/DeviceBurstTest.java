@@ -14,7 +14,7 @@ class DeviceBurstTest {
       new DeviceModel(DeviceModel.Cost.THROTTLED, 40_960_000, 20_480_000, 1000, 500, 100_000, 200_000, 0, 10_000_000);
 
   private final SimRuntime runtime = new SimRuntime(1);
-  private final Device device = new Device(runtime, MODEL, false);
+  private Device device = new Device(runtime, MODEL, false);
 
   @ParameterizedTest
   @CsvSource({"false, 10, 1, 100", "false, 30, 1, 20100", "true, 30, 1, 50200", "false, 4, 50, 10737",
@@ -22,6 +22,16 @@ class DeviceBurstTest {
   void onlyWhatExceedsTheTighterBucketWaits(boolean isWrite, int requests, int pages, long micros) {
     assertThat(microsOf(isWrite, requests, pages)).isEqualTo(micros);
     assertThat(microsOf(isWrite, requests, pages)).as("after a long pause").isEqualTo(micros);
+  }
+
+  @Test
+  void aSmallerBucketForBytesLeavesThatForRequests() {
+    DeviceModel scaled = new DeviceModel(
+        MODEL.cost(), 40_960_000, 20_480_000, 1000, 500, 100_000, 200_000, 0, 10_000_000, 1_000_000);
+    device = new Device(runtime, scaled, false);
+
+    assertThat(microsOf(false, 10, 1)).isEqualTo(100);
+    assertThat(microsOf(false, 1, 50)).isEqualTo(4_000 + 737);
   }
 
   @Test

@@ -10,6 +10,7 @@ import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.verdict.Rivals;
 
@@ -62,8 +63,8 @@ final class DesignTable {
   /// The cost of scans is beyond the limit, so that it neither displaces a column nor is cut off.
   private static List<Metric> fitting(List<Metric> metrics) {
     List<Metric> first =
-        metrics.stream().filter(each -> !each.equals(Metric.SCAN_FILE_READS)).limit(MAX_COLUMNS).toList();
-    return metrics.stream().filter(each -> first.contains(each) || each.equals(Metric.SCAN_FILE_READS)).toList();
+        metrics.stream().filter(each -> each.family() != MetricFamily.SCAN_READS).limit(MAX_COLUMNS).toList();
+    return metrics.stream().filter(each -> first.contains(each) || each.family() == MetricFamily.SCAN_READS).toList();
   }
 
   private static Field field(Rivals rivals, CellSummary own, Metric metric, boolean hasPeak) {

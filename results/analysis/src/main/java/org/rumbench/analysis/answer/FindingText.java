@@ -240,7 +240,7 @@ final class FindingText {
   }
 
   static String unit(Metric metric) {
-    boolean isOfFileReads = metric.family() == MetricFamily.GET_READS || metric.equals(Metric.SCAN_FILE_READS);
+    boolean isOfFileReads = metric.family() == MetricFamily.GET_READS || metric.family() == MetricFamily.SCAN_READS;
     String unit = isOfFileReads ? ValueTable.Column.of(metric).unit() : metric.unit();
     return unit.matches("×?") ? "" : " " + unit;
   }

@@ -4,18 +4,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.compare.SetupDifference;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Names;
+import org.rumbench.analysis.text.ShellWords;
 import org.rumbench.analysis.warning.CpuContention;
 import org.rumbench.analysis.warning.Remedies;
 import org.rumbench.analysis.warning.Remedy;
 import org.rumbench.analysis.warning.RunWarnings;
 import org.rumbench.analysis.warning.Warning;
+import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.VariantCells;
 
@@ -27,6 +32,7 @@ import org.rumbench.result.VariantCells;
 /// @param settings   those of its options that the run's own command lacks
 public record NextStep(String purpose, String command, String experiment, Map<String, String> settings) {
   static final String RESUME = "./rumbench run --resume ";
+  private static final String TO_MEASURE = "to measure on this machine's own disk";
 
   /// Empty if nothing is in doubt, or if no option of the run's command would help. A resume names the run by its id.
   public static Optional<NextStep> of(RunRecord run, RunAnswer answer) {
@@ -65,10 +71,28 @@ public record NextStep(String purpose, String command, String experiment, Map<St
     if (warning.remedy().equals(Remedy.IDLE_MACHINE)) {
       return Optional.of(new NextStep("on an idle machine", run.provenance().commandLine(), "", Map.of()));
     }
+    if (warning.remedy().equals(Remedy.OTHER_MEASURED)) {
+      return Optional.of(toMeasuredTails(run));
+    }
     Remedy merged = Remedy.merged(all.stream()
         .filter(each -> each.group() == warning.group() && each.summary().equals(warning.summary()))
         .map(Warning::remedy).toList());
-    return adding(run, warning.group().purpose(warning.summary()), merged);
+    String purpose = merged.equals(Remedy.MEASURED) ? TO_MEASURE : warning.group().purpose(warning.summary());
+    return adding(run, purpose, merged);
+  }
+
+  /// With the designs of a run, and what was set of its workload, cluster and engines.
+  private static NextStep toMeasuredTails(RunRecord run) {
+    Map<String, String> settings = TailCommand.conditions(run.provenance().configuration());
+    settings.keySet().retainAll(Objects.requireNonNullElse(run.provenance().explicitKeys(), List.of()));
+    settings.entrySet().removeIf(each -> each.getKey().matches("(device|ladder|cpu|link)(\\..*)?")
+        || each.getValue().contains(SetupDifference.REDACTED) || each.getValue().contains(Provenance.BETWEEN_VALUES));
+    settings.putAll(TailStep.ofDesigns(run).settings());
+    String options = settings.entrySet().stream()
+        .map(each -> " --set " + ShellWords.quoted(each.getKey() + "=" + each.getValue()))
+        .collect(Collectors.joining());
+    String experiment = Remedy.MEASURED_TAILS;
+    return new NextStep(TO_MEASURE, "./rumbench run " + experiment + options, experiment, settings);
   }
 
   private static Optional<NextStep> adding(RunRecord run, String purpose, Remedy remedy) {

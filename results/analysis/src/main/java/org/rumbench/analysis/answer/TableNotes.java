@@ -51,15 +51,13 @@ final class TableNotes {
       notes.add("The amplification of " + (hasLoad ? "" : "the load and of ") + "overwrites comes from the prepared "
           + "stores: one engine per design, without the cluster. It does not hold for inserts into an aged store.");
     }
-    if (metrics.stream().anyMatch(Metric::isLatency) && cells.stream().anyMatch(AgedStore::hardlyWritesInRun)) {
-      boolean isWarned = table.undecidedPairs().anyMatch(pair -> pair.obstacle() == Obstacle.FEW_COMPACTIONS);
-      notes.add("With under 10 % writes, "
-          + (isWarned ? "" : "the tails of gets depend on which compactions they happen to meet, and ")
-          + "peak space omits the timed phases.");
+    if (metrics.stream().anyMatch(Metric::isLatency) && cells.stream().anyMatch(AgedStore::hardlyWritesInRun)
+        && table.undecidedPairs().noneMatch(pair -> pair.obstacle() == Obstacle.FEW_COMPACTIONS)) {
+      notes.add("With under 10 % writes, the tails of gets depend on which compactions they happen to meet.");
     }
-    if (metrics.stream().anyMatch(Metric::isTimed) && hasLoad) {
-      notes.add("The load is measured only for write amplification and for throughput, which omits the compactions "
-          + "that it leaves pending.");
+    if (cells.stream().filter(WorkloadTable::isLoadAlone).flatMap(cell -> cell.phases().stream())
+        .anyMatch(load -> load.settleSeconds() == null)) {
+      notes.add("This older run omits the load's pending compactions, and takes peaks of all nodes together.");
     }
     notes.addAll(table.notes());
     notes.addAll(general(workloads, table));
@@ -100,9 +98,9 @@ final class TableNotes {
       notes.add(Footprint.CACHED);
     }
     ClusterCosts.note(run, metrics).ifPresent(notes::add);
-    if (metrics.contains(Metric.SCAN_FILE_READS)
+    if (metrics.stream().anyMatch(metric -> metric.family() == MetricFamily.SCAN_READS)
         && run.cells().stream().anyMatch(cell -> cell.comparable(Layer.CLUSTER).isPresent())) {
-      notes.add("File reads per scan are summed over the replicas.");
+      notes.add("Reads per scan are summed over the replicas.");
     }
     DrainedThroughput.note(metrics).ifPresent(notes::add);
     if (metrics.stream().anyMatch(metric -> metric.unit().equals("op/s"))) {

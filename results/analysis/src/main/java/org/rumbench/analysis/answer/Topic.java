@@ -48,13 +48,13 @@ enum Topic {
     return switch (metric.key()) {
       case "cluster-write" -> CLUSTER_WRITES;
       case "cluster-space-mean" -> CLUSTER_SPACE;
-      case "cluster-file-reads" -> CLUSTER_GETS;
+      case "cluster-file-reads", "cluster-disk-reads" -> CLUSTER_GETS;
       case "engine-write" -> WRITES;
       case "engine-space-mean" -> SPACE;
       case "engine-space" -> FINAL_SPACE;
-      case "file-reads" -> GETS;
-      case "scan-file-reads" -> SCANS;
-      case "request-file-reads" -> REQUESTS;
+      case "file-reads", "disk-reads" -> GETS;
+      case "scan-file-reads", "scan-disk-reads" -> SCANS;
+      case "request-file-reads", "request-disk-reads" -> REQUESTS;
       case "scan-file-bytes" -> SCAN_BYTES;
       case "max-throughput", "run.throughput", "drained-throughput" -> THROUGHPUT;
       default -> metric.isTimed() ? OTHER_TIMING : OTHER;

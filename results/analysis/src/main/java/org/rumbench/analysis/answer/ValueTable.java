@@ -32,10 +32,18 @@ public record ValueTable(
   public static final String FLOOR_NAME = "no-op engine";
   /// The unit of a column whose fields have a peak.
   public static final String MEAN_AND_PEAK = "mean (peak)";
-  private static final Map<Metric, String> UNITS = Map.of(Metric.ENGINE_WRITE, "per client byte",
-      Metric.FILE_READS, "file reads per get", Metric.REQUEST_FILE_READS, "per get or scan",
-      Metric.SCAN_FILE_READS, "file reads per scan", Metric.CLUSTER_WRITE, "per client byte",
-      Metric.CLUSTER_SPACE_MEAN, "per live byte", Metric.CLUSTER_FILE_READS, "file reads per client get");
+  private static final Map<Metric, String> UNITS = Map.ofEntries(
+      Map.entry(Metric.ENGINE_WRITE, "per client byte"),
+      Map.entry(Metric.FILE_READS, "file reads per get"),
+      Map.entry(Metric.REQUEST_FILE_READS, "per get or scan"),
+      Map.entry(Metric.SCAN_FILE_READS, "file reads per scan"),
+      Map.entry(Metric.DISK_READS, "per get"),
+      Map.entry(Metric.REQUEST_DISK_READS, "per get or scan"),
+      Map.entry(Metric.SCAN_DISK_READS, "per scan"),
+      Map.entry(Metric.CLUSTER_WRITE, "per client byte"),
+      Map.entry(Metric.CLUSTER_SPACE_MEAN, "per live byte"),
+      Map.entry(Metric.CLUSTER_FILE_READS, "file reads per client get"),
+      Map.entry(Metric.CLUSTER_DISK_READS, "per client get"));
 
   /// What the columns are.
   public enum Orientation {

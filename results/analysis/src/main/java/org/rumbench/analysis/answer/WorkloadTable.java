@@ -14,6 +14,8 @@ import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricFamily;
+import org.rumbench.analysis.metric.ModelledDisk;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Names;
@@ -29,8 +31,9 @@ final class WorkloadTable {
   private static final Map<Metric, Metric> OF_LOAD =
       Map.of(Metric.ENGINE_WRITE, Metric.ENGINE_WRITE_LOAD, Metric.MAX_THROUGHPUT, Metric.LOAD_THROUGHPUT);
   private static final String LOAD = "Load";
-  /// The table's own row of file reads stands for these.
-  private static final List<Metric> FILE_READS = List.of(Metric.FILE_READS, Metric.SCAN_FILE_READS);
+  /// The table's own row of reads stands for these.
+  private static final List<Metric> READS = List.of(Metric.FILE_READS, Metric.SCAN_FILE_READS, Metric.DISK_READS,
+      Metric.SCAN_DISK_READS);
 
   /// The metrics that share the fields of a group of rows.
   private record Section(String title, String form, List<Metric> metrics) {
@@ -55,13 +58,15 @@ final class WorkloadTable {
     sections.add(new Section("Write amplification", Metric.ENGINE_WRITE));
     sections.add(new Section(
         "Space amplification, mean (peak)", "%s (%s)", List.of(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK)));
-    sections.add(new Section("File reads per get or scan, at one replica", Metric.REQUEST_FILE_READS));
+    Metric reads = ModelledDisk.shown(run, Metric.REQUEST_FILE_READS);
+    String source = ModelledDisk.countsReads(reads) ? "Disk" : "File";
+    sections.add(new Section(source + " reads per get or scan, at one replica", reads));
     if (run.experiment().showsTimings()) {
       sections.add(new Section("Throughput, op/s (higher is better)", Headlines.shown(run, Metric.MAX_THROUGHPUT)));
       sections.add(new Section("Read latency p99 / p99.9, ms", "%s / %s", List.of(Metric.READ_P99, Metric.READ_P999)));
     }
     for (Metric metric : named) {
-      if (!metrics().contains(metric) && !FILE_READS.contains(metric) && !isOfLoad(metric)) {
+      if (!metrics().contains(metric) && !READS.contains(metric) && !isOfLoad(metric)) {
         String unit = metric.unit().matches("×?") ? "" : ", " + metric.unit();
         String direction = metric.isMoreBetter() ? " (higher is better)" : "";
         sections.add(new Section(Headlines.title(metric) + unit + direction, metric));
@@ -172,7 +177,7 @@ final class WorkloadTable {
 
   /// Says that the reads are scans, and at which rate a latency was measured.
   private static String qualifier(List<CellSummary> point, Metric metric) {
-    boolean isOfReads = metric.equals(Metric.REQUEST_FILE_READS) || metric.equals(Metric.READ_P99);
+    boolean isOfReads = metric.family() == MetricFamily.REQUEST_READS || metric.equals(Metric.READ_P99);
     return (isOfReads && point.stream().anyMatch(CellSummary::onlyScans) ? " (scans)" : "")
         + OfferedRate.range(point, metric);
   }

@@ -121,8 +121,9 @@ record SampleSelection(PointPair point, Metric metric) {
   private String otherRate() {
     String phase = metric.spec().phase();
     boolean hasPhase = phase != null && point.base().shown().phase(phase).isPresent();
+    boolean followsRates = metric.isTimed() || metric.isRateDependent(point.base().shown());
     return point.offeredRates().stream()
-        .filter(each -> hasPhase ? each.phase().equals(phase) : metric.isTimed() || metric.isRateDependent())
+        .filter(each -> hasPhase ? each.phase().equals(phase) : followsRates)
         .filter(OfferedRates::differ).map(OfferedRates::advice).findFirst().orElse("");
   }
 

@@ -19,8 +19,9 @@ import org.rumbench.result.RunRecord;
 /// measured is an empty field. Response times of overloaded cells are included; their mark is in the same row.
 public final class SummaryCsv {
   /// Metrics that are newer than the bounds follow them, because programs may read the file by position.
-  private static final List<Metric> AFTER_BOUNDS =
-      List.of(Metric.SCAN_P50, Metric.CLUSTER_FILE_READS, Metric.CLUSTER_SPACE_MEAN, Metric.CLUSTER_SPACE_PEAK);
+  private static final List<Metric> AFTER_BOUNDS = List.of(
+      Metric.SCAN_P50, Metric.CLUSTER_FILE_READS, Metric.CLUSTER_SPACE_MEAN, Metric.CLUSTER_SPACE_PEAK,
+      Metric.DISK_READS, Metric.SCAN_DISK_READS, Metric.REQUEST_DISK_READS, Metric.CLUSTER_DISK_READS);
 
   private SummaryCsv() {}
 

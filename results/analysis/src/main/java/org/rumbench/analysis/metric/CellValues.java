@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
+import org.rumbench.result.GoalFigure;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Layer;
@@ -20,6 +21,7 @@ import org.rumbench.result.OperationGroup;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Ratio;
 import org.rumbench.result.ReadAmplification;
+import org.rumbench.result.SpaceUse;
 import org.rumbench.result.Staleness;
 import org.rumbench.result.StallTotal;
 
@@ -66,8 +68,23 @@ final class CellValues {
   }
 
   /// A replica's space amplification as that of its cluster.
-  static OptionalDouble ofAllCopies(Cell cell, Metric space) {
-    return space.of(cell).stream().flatMap(own -> copies(cell).stream().map(copies -> copies * own)).findFirst();
+  static OptionalDouble ofAllCopies(Cell cell, OptionalDouble space) {
+    return space.stream().flatMap(own -> copies(cell).stream().map(copies -> copies * own)).findFirst();
+  }
+
+  /// The peak of all nodes together, per live byte of all copies.
+  static OptionalDouble peakOfSum(Cell cell) {
+    return Metric.ENGINE_SPACE_PEAK.of(cell).isEmpty()
+        ? OptionalDouble.empty()
+        : optional(GoalFigure.peakSpace(cell, SpaceUse::peakOfSum));
+  }
+
+  /// The rate of a phase if its wait for compaction is a part of it. The load of an older run did not record that.
+  static OptionalDouble settledRate(Phase phase) {
+    Double waitSeconds = phase.settleSeconds();
+    return waitSeconds == null
+        ? OptionalDouble.of(phase.achievedOperationsPerSecond())
+        : optional(Ratio.of((double) phase.okOperations(), phase.durationSeconds() + waitSeconds));
   }
 
   static OptionalDouble response(

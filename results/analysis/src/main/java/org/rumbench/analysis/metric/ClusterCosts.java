@@ -16,9 +16,10 @@ public final class ClusterCosts {
       Metric.ENGINE_SPACE_MEAN, Metric.CLUSTER_SPACE_MEAN,
       Metric.ENGINE_SPACE_PEAK, Metric.CLUSTER_SPACE_PEAK,
       Metric.ENGINE_SPACE, Metric.CLUSTER_SPACE,
-      Metric.FILE_READS, Metric.CLUSTER_FILE_READS);
+      Metric.FILE_READS, Metric.CLUSTER_FILE_READS,
+      Metric.DISK_READS, Metric.CLUSTER_DISK_READS);
   private static final List<Metric> OTHERS_OF_REPLICA =
-      List.of(Metric.TABLE_WRITE, Metric.ENGINE_WRITE_LOAD, Metric.REQUEST_FILE_READS);
+      List.of(Metric.TABLE_WRITE, Metric.ENGINE_WRITE_LOAD, Metric.REQUEST_FILE_READS, Metric.REQUEST_DISK_READS);
   /// Every option, alias and topology that changes the replication ends in one of these settings.
   private static final List<String> SETTINGS =
       List.of("cluster.replicas", "cluster.readQuorum", "cluster.writeQuorum", "cluster.level", "cluster.readPolicy");
@@ -37,7 +38,7 @@ public final class ClusterCosts {
   public static List<Metric> leading(RunRecord run) {
     List<Metric> ofReplica =
         List.of(Metric.ENGINE_WRITE, Headlines.shown(run, Metric.ENGINE_SPACE_MEAN), Metric.FILE_READS);
-    return shown(run, ofReplica).stream().filter(BY_REPLICA_METRIC::containsValue).toList();
+    return shown(run, ModelledDisk.shown(run, ofReplica)).stream().filter(BY_REPLICA_METRIC::containsValue).toList();
   }
 
   /// The cluster's metrics in place of a replica's, if the replication varies.

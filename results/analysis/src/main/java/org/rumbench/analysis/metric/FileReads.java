@@ -46,17 +46,28 @@ public final class FileReads {
         .mapToDouble(sum -> sum / (double) read.pointReads()).findFirst();
   }
 
+  /// The point reads of the engines in that window.
+  static long gets(Cell cell) {
+    return cell.comparable(Layer.ENGINE).map(Amplification::read).map(ReadAmplification::pointReads).orElse(0L);
+  }
+
   /// File reads of all replicas per get of the client, over the same window; empty for a single engine.
   static OptionalDouble perClientGet(Cell cell) {
+    long gets = clientGets(cell);
+    return cell.comparable(Layer.CLUSTER).filter(_ -> gets > 0).stream()
+        .map(window -> sum(cell, window, row -> row.purpose().equals(USER_READ), LedgerRow::readCalls))
+        .flatMapToLong(OptionalLong::stream)
+        .mapToDouble(sum -> sum / (double) gets).findFirst();
+  }
+
+  /// 0 for a single engine.
+  static long clientGets(Cell cell) {
     Amplification window = cell.comparable(Layer.CLUSTER).orElse(null);
     ReadAmplification read = window == null ? null : window.read();
-    if (window == null || read == null) {
-      return OptionalDouble.empty();
-    }
     // The stored count of an older run lacks the gets that found nothing.
-    long gets = Math.max(read.pointReads(), phases(cell, window).mapToLong(Phase::answeredGets).sum());
-    return sum(cell, window, row -> row.purpose().equals(USER_READ), LedgerRow::readCalls).stream()
-        .filter(_ -> gets > 0).mapToDouble(sum -> sum / (double) gets).findFirst();
+    return window == null || read == null
+        ? 0
+        : Math.max(read.pointReads(), phases(cell, window).mapToLong(Phase::answeredGets).sum());
   }
 
   private static Stream<Phase> phases(Cell cell, Amplification window) {
@@ -81,11 +92,21 @@ public final class FileReads {
     if (cycles != null && !lackPurpose(cell)) {
       return CellValues.optional(Ratio.of(countInCycles.applyAsLong(cycles), cycles.scans()));
     }
-    long scans = phases(cell, window)
-        .flatMap(phase -> phase.operations().stream())
-        .filter(each -> each.operation().equals(SCAN)).mapToLong(OperationCount::successful).sum();
+    long scans = scansIn(phases(cell, window));
     return sum(cell, window, row -> row.purpose().equals(SCAN), count).stream()
         .filter(_ -> scans > 0).mapToDouble(sum -> sum / (double) scans).findFirst();
+  }
+
+  /// The scans of the client over which [#perScan] counts.
+  static long scans(Cell cell) {
+    return cell.comparable(Layer.ENGINE)
+        .map(window -> window.scanCycles() == null ? scansIn(phases(cell, window)) : window.scanCycles().scans())
+        .orElse(0L);
+  }
+
+  private static long scansIn(Stream<Phase> phases) {
+    return phases.flatMap(phase -> phase.operations().stream())
+        .filter(each -> each.operation().equals(SCAN)).mapToLong(OperationCount::successful).sum();
   }
 
   /// Whether the ledger has what scans read; the zeros of an external engine are no measurement.
@@ -101,17 +122,15 @@ public final class FileReads {
         : perScan(cell, LedgerRow::readRequestedBytes, ScanCycles::readRequestedBytes);
   }
 
-  /// File reads per scan of one replica, as those of a get are; empty for a cluster that did not count its replicas'
-  /// scans. Only measured phases count them, and a client's scan asks as many replicas in every phase.
-  static OptionalDouble perReplicaScan(Cell cell) {
-    OptionalDouble reads = perScan(cell);
+  /// The `reads` per scan as those of one replica, like those of a get; empty for a cluster that did not count its
+  /// replicas' scans. Only measured phases count them, and a client's scan asks as many replicas in every phase.
+  static OptionalDouble perReplicaScan(Cell cell, OptionalDouble reads) {
     if (reads.isEmpty() || cell.comparable(Layer.CLUSTER).isEmpty()) {
       return reads;
     }
     List<Phase> counted = cell.phases().stream().filter(phase -> replicaScans(phase) > 0).toList();
     double atReplicas = counted.stream().mapToLong(FileReads::replicaScans).sum();
-    double atClients = counted.stream().flatMap(phase -> phase.operations().stream())
-        .filter(each -> each.operation().equals(SCAN)).mapToLong(OperationCount::successful).sum();
+    double atClients = (double) scansIn(counted.stream());
     return atClients == 0 ? OptionalDouble.empty() : OptionalDouble.of(reads.getAsDouble() * atClients / atReplicas);
   }
 

@@ -23,7 +23,7 @@ public final class Headlines {
   /// The keys of the metrics whose title names an amplification and nothing else.
   private static final Set<String> AMPLIFICATIONS = Set.of("engine-write", "file-reads", "engine-space",
       "engine-space-mean", "engine-space-peak", "flash.device-write", "ladder.space", "ladder.disk-load-space",
-      "cluster-write", "cluster-space", "cluster-space-mean", "cluster-space-peak");
+      "cluster-write", "cluster-space", "cluster-space-mean", "cluster-space-peak", "engine-write-load");
   private static final Metric THROUGHPUT_OF_RUN = Metric.MAX_THROUGHPUT.in(Phase.RUN);
 
   private Headlines() {}
@@ -42,7 +42,7 @@ public final class Headlines {
         phases.forEach(phase -> metrics.add(metric.in(phase)));
       }
     }
-    return withScans(run, List.copyOf(metrics));
+    return ModelledDisk.shown(run, withScans(run, List.copyOf(metrics)));
   }
 
   /// Adds the file reads per scan, after those per get or else last, if some cell scans and no metric has that cost.
@@ -91,6 +91,9 @@ public final class Headlines {
       case "table-write" -> "Write amplification without WAL";
       case "table-read" -> "SSTables per read";
       case "file-reads", "request-file-reads" -> "Read amplification";
+      case "disk-reads", "request-disk-reads" -> "Disk reads";
+      case "scan-disk-reads" -> "Disk reads of scans";
+      case "cluster-disk-reads" -> "Cluster disk reads";
       case "load-throughput" -> "Load throughput";
       case "run-throughput" -> "Throughput in the latency phase";
       case "scan-file-reads" -> "Read amplification of scans";

@@ -29,6 +29,7 @@ import org.rumbench.result.Aggregation;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
+import org.rumbench.result.DiskReads;
 import org.rumbench.result.ForecastFigure;
 import org.rumbench.result.ForecastKind;
 import org.rumbench.result.GoalFigure;
@@ -63,7 +64,7 @@ public final class Metric {
   /// Rate of loading, background work included.
   public static final Metric LOAD_THROUGHPUT = core("load-throughput", MetricFamily.LOAD_THROUGHPUT,
       "Throughput, load phase", "op/s", HIGHER, TIMED, Phase.LOAD,
-      phase -> OptionalDouble.of(phase.achievedOperationsPerSecond()));
+      CellValues::settledRate);
   /// Achieved rate of the open loop.
   public static final Metric RUN_THROUGHPUT = core("run-throughput", MetricFamily.OPEN_LOOP_THROUGHPUT,
       "Throughput, run phase", "op/s", HIGHER, TIMED, Phase.RUN,
@@ -167,7 +168,7 @@ public final class Metric {
   public static final Metric ENGINE_SPACE = core("engine-space", MetricFamily.FINAL_SPACE,
       "Space amplification, engine, final", "×", LOWER, COUNT,
       cell -> engine(cell, each -> each.space().allocatedOverLiveRatio()));
-  /// Largest space amplification of the engines after loading.
+  /// Largest space amplification of any replica, in the window of [#ENGINE_SPACE_MEAN].
   public static final Metric ENGINE_SPACE_PEAK = core("engine-space-peak", MetricFamily.PEAK_SPACE,
       "Space amplification, engine, peak", "×", LOWER, COUNT,
       cell -> GoalFigure.PEAK_SPACE.of(cell, null, null));
@@ -317,7 +318,9 @@ public final class Metric {
   /// [#FILE_READS], or without gets those of a scan at one replica, so that workloads of both kinds share a chart.
   public static final Metric REQUEST_FILE_READS = core("request-file-reads", MetricFamily.REQUEST_READS,
       "Read amplification, engine: file reads per get, or else per scan, at one replica", "per read", LOWER, COUNT,
-      cell -> FILE_READS.of(cell).isPresent() ? FILE_READS.of(cell) : FileReads.perReplicaScan(cell));
+      cell -> FILE_READS.of(cell).isPresent()
+          ? FILE_READS.of(cell)
+          : FileReads.perReplicaScan(cell, SCAN_FILE_READS.of(cell)));
   /// 99th percentile of the time from the actual start of a read to its end.
   public static final Metric READ_SERVICE_P99 = core("read-service-p99", MetricFamily.SERVICE_TAIL,
       "Read service p99", "ms", LOWER, LATENCY, Phase.RUN,
@@ -337,14 +340,32 @@ public final class Metric {
   /// Mean space of all replicas over the live bytes of one copy.
   public static final Metric CLUSTER_SPACE_MEAN = core("cluster-space-mean", MetricFamily.MEAN_SPACE,
       "Space amplification, cluster, mean", "×", LOWER, COUNT,
-      cell -> CellValues.ofAllCopies(cell, ENGINE_SPACE_MEAN));
-  /// Peak space of all replicas over the live bytes of one copy.
+      cell -> CellValues.ofAllCopies(cell, ENGINE_SPACE_MEAN.of(cell)));
+  /// Peak of the sum of all replicas over the live bytes of one copy.
   public static final Metric CLUSTER_SPACE_PEAK = core("cluster-space-peak", MetricFamily.PEAK_SPACE,
       "Space amplification, cluster, peak", "×", LOWER, COUNT,
-      cell -> CellValues.ofAllCopies(cell, ENGINE_SPACE_PEAK));
+      cell -> CellValues.ofAllCopies(cell, CellValues.peakOfSum(cell)));
+  /// Those of [#FILE_READS] that reach a simulated disk.
+  public static final Metric DISK_READS = core("disk-reads", MetricFamily.GET_READS,
+      "Read amplification, engine: reads of the simulated disk per get", "per read", LOWER, COUNT,
+      cell -> ModelledDisk.reads(cell, DiskReads::ofGets, (double) FileReads.gets(cell)));
+  /// The same of [#SCAN_FILE_READS].
+  public static final Metric SCAN_DISK_READS = core("scan-disk-reads", MetricFamily.SCAN_READS,
+      "Read amplification, engine: reads of simulated disks per scan, on all replicas", "per scan", LOWER, COUNT,
+      cell -> ModelledDisk.reads(cell, DiskReads::ofScans, (double) FileReads.scans(cell)));
+  /// The same of [#REQUEST_FILE_READS].
+  public static final Metric REQUEST_DISK_READS = core("request-disk-reads", MetricFamily.REQUEST_READS,
+      "Read amplification, engine: reads of the simulated disk per get, or else per scan, at one replica", "per read",
+      LOWER, COUNT, cell -> DISK_READS.of(cell).isPresent()
+          ? DISK_READS.of(cell)
+          : FileReads.perReplicaScan(cell, SCAN_DISK_READS.of(cell)));
+  /// The same of [#CLUSTER_FILE_READS].
+  public static final Metric CLUSTER_DISK_READS = core("cluster-disk-reads", MetricFamily.GET_READS,
+      "Read amplification, cluster: reads of all simulated disks per get", "per read", LOWER, COUNT,
+      cell -> ModelledDisk.reads(cell, DiskReads::ofGets, (double) FileReads.clientGets(cell)));
 
   private static final List<Metric> RATE_DEPENDENT =
-      List.of(DEBT, ENGINE_WRITE_BURST, ENGINE_SPACE_PEAK, CLUSTER_SPACE_PEAK, MEMORY_PEAK, MEMORY_PEAK_PER_NODE);
+      List.of(DEBT, ENGINE_WRITE_BURST, MEMORY_PEAK, MEMORY_PEAK_PER_NODE);
 
   private final MetricSpec spec;
   private final MetricFamily family;
@@ -473,9 +494,11 @@ public final class Metric {
     return spec.kind() == LATENCY;
   }
 
-  /// Whether it is a count that includes the work of open-loop phases.
-  public boolean isRateDependent() {
-    return RATE_DEPENDENT.contains(this);
+  /// Whether it is a count that includes the work of a cell's open-loop phases.
+  public boolean isRateDependent(Cell cell) {
+    boolean hasCountedPeak =
+        cell.phase(Phase.WARM_UP).isPresent() && cell.space() != null && cell.space().countedPeakBytes() != null;
+    return RATE_DEPENDENT.contains(this) || (family == MetricFamily.PEAK_SPACE && !hasCountedPeak);
   }
 
   /// Whether other load on the machine changes it.

@@ -101,7 +101,7 @@ public final class Warnings {
 
   private static boolean isOfWarmUp(Metric metric, Cell cell) {
     return metric.family().has(Trait.NEEDS_OVERWRITES) && cell.phase(Phase.WARM_UP).isPresent()
-        && !metric.isRateDependent();
+        && !metric.isRateDependent(cell);
   }
 
   private static boolean affects(Mark mark, Metric metric, @Nullable String phase, Cell cell) {

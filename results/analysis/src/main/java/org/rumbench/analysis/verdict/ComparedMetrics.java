@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.ModelledDisk;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoalFigure;
@@ -24,11 +25,19 @@ public final class ComparedMetrics {
   public static List<Metric> of(RunRecord base, RunRecord candidate, boolean isAll) {
     boolean isSampledAlike = Headlines.hasMeanSpace(base) == Headlines.hasMeanSpace(candidate);
     return Stream.of(candidate, base)
-        .flatMap(run -> Stream.of(headlines(run), ofGoals(run),
+        .flatMap(run -> Stream.of(withDiskReads(headlines(run), base, candidate), ofGoals(run),
             isAll ? MetricCatalogue.of(run) : MetricCatalogue.ofStudies(run.cells())))
         .flatMap(List::stream).map(metric -> Headlines.shown(base, Headlines.shown(candidate, metric)))
         .filter(metric -> isSampledAlike || !SAMPLED.contains(metric))
         .filter(metric -> metric.spec().direction() != Direction.NONE).distinct().toList();
+  }
+
+  /// File reads stay unless both runs have counted their disks.
+  private static List<Metric> withDiskReads(List<Metric> metrics, RunRecord base, RunRecord candidate) {
+    return metrics.stream().map(metric -> {
+      Metric shown = ModelledDisk.shown(base, metric);
+      return shown.equals(ModelledDisk.shown(candidate, metric)) ? shown : metric;
+    }).toList();
   }
 
   /// A named phase adds its latencies, and its throughput if it is a closed loop.

@@ -6,10 +6,13 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
+import org.rumbench.analysis.metric.ModelledDisk;
+import org.rumbench.analysis.text.Units;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.CellMethod;
 import org.rumbench.result.Phase;
+import org.rumbench.result.SpaceUse;
 import org.rumbench.result.SteadyWindow;
 import org.rumbench.result.VariantCells;
 
@@ -20,7 +23,11 @@ public enum MethodPart {
   FORCED_FLUSHES("workload.forcedFlushes", "only one was counted with forced flushes"),
   WINDOW("counted window", "only one had an amplification phase"),
   AGE("uncounted overwrites", "the stores were aged differently"),
-  PEAK_WINDOW("peak of the counted window", "only one peak includes the timed phases"),
+  PEAK_WINDOW("peak space", "only one peak includes the timed phases"),
+  LOAD_PAUSES("pauses in the load", "only one load paused for compaction"),
+  SETTLING("timed settling of the load", "only one load includes its settling"),
+  /// Older scale models shrank it.
+  REQUEST_BURST("the disk's burst of requests", "the disks have different bursts"),
   JIT_WARM_UP("jvm.jitWarmUpSeconds", "only one had a JIT warm-up"),
   PRIORITY("requestsFirst", "only one had idle priority for compaction");
 
@@ -72,12 +79,22 @@ public enum MethodPart {
       case AGE -> method.map(each -> each.ageingOverwrites() + each.preconditioningOverwrites())
           .or(() -> cell.steadyWindow().map(SteadyWindow::agedOverwrites))
           .map(Math::round);
-      case PEAK_WINDOW -> Optional.ofNullable(cell.space()).map(space -> space.countedPeakBytes() != null);
+      case PEAK_WINDOW -> Optional.ofNullable(cell.space()).map(MethodPart::peakOf);
+      case LOAD_PAUSES -> Optional.of(method.map(CellMethod::hasLoadPauses).orElse(false));
+      case SETTLING -> cell.phase(Phase.LOAD).map(load -> load.settleSeconds() != null);
+      case REQUEST_BURST -> ModelledDisk.burstMillis(cell).map(millis -> Units.number(millis) + " ms");
       case JIT_WARM_UP -> Optional.of(cell.phase(Phase.JIT_WARM_UP).isPresent() ? "on" : "off")
           .filter(_ -> !cell.isSimulated());
       case PRIORITY -> cell.phases().stream().filter(phase -> !phase.isClosedLoop() && !cell.isSimulated())
           .findFirst().map(Phase::hadRequestsFirst);
     };
+  }
+
+  private static String peakOf(SpaceUse space) {
+    if (space.replicaPeak() != null) {
+      return "of a replica";
+    }
+    return space.countedPeakBytes() == null ? "of all nodes and phases" : "of all nodes";
   }
 
   /// `cell` shows which phases are closed loops. Timed phases follow the counted writes, which age any store.
@@ -86,7 +103,12 @@ public enum MethodPart {
       case PREPARED_START, FORCED_FLUSHES -> true;
       case WINDOW, AGE -> !metric.isTimed() && Metric.core().contains(metric);
       case PEAK_WINDOW -> metric.family() == MetricFamily.PEAK_SPACE;
-      case JIT_WARM_UP -> metric.isTimed() || metric.isRateDependent();
+      case LOAD_PAUSES -> metric.family() == MetricFamily.LOAD_WRITE || metric.family() == MetricFamily.LOAD_THROUGHPUT;
+      // An older simulation also waited for the limit on deletions whenever it settled.
+      case SETTLING -> metric.family() == MetricFamily.LOAD_THROUGHPUT || (cell.isSimulated()
+          && (metric.family() == MetricFamily.DRAINED_THROUGHPUT || metric.equals(Metric.DRAIN_TIME)));
+      case REQUEST_BURST -> metric.isTimed();
+      case JIT_WARM_UP -> metric.isTimed() || metric.isRateDependent(cell);
       case PRIORITY -> JIT_WARM_UP.affects(metric, cell)
           && Optional.ofNullable(metric.spec().phase()).flatMap(cell::phase).filter(Phase::isClosedLoop).isEmpty();
     };
@@ -95,7 +117,8 @@ public enum MethodPart {
   /// An older run does not say what its points set.
   private boolean mayBeVaried(Cell cell) {
     CellMethod method = cell.workload().method();
-    return method == null || method.variedSettings().stream().anyMatch(this::followsFrom);
+    return this == REQUEST_BURST || method == null
+        || method.variedSettings().stream().anyMatch(this::followsFrom);
   }
 
   public boolean followsFrom(String key) {
@@ -103,7 +126,8 @@ public enum MethodPart {
     return key.equals(label) || switch (this) {
       case WINDOW, PEAK_WINDOW -> setsWindow;
       case AGE -> setsWindow || key.matches("workload\\.(ageing|fitWarmUp|preconditioning|forcedFlushes|prepared)");
-      case PREPARED_START, FORCED_FLUSHES, JIT_WARM_UP, PRIORITY -> false;
+      case REQUEST_BURST -> key.equals("device.burstMillis");
+      case PREPARED_START, FORCED_FLUSHES, LOAD_PAUSES, SETTLING, JIT_WARM_UP, PRIORITY -> false;
     };
   }
 }

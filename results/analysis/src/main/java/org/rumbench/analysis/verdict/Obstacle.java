@@ -11,6 +11,7 @@ public enum Obstacle {
   UNEQUAL_PARTS(ReplayedParts.UNEQUAL),
   DISTURBED("the machine disturbed the run"),
   FEW_COMPACTIONS("with under 10 % writes, a tail depends on which compactions the gets happen to meet"),
+  FAST_DISK("the model cannot judge this disk: the simulated CPU would saturate first"),
   /// One stall decides a percentile that was measured in turns. The verdict's reason names the design.
   ONE_STALL(""),
   /// The values were not measured on equal terms. The verdict's reason says how they differ.

@@ -12,6 +12,7 @@ import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
+import org.rumbench.analysis.metric.ModelledDisk;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.RateBounds;
 import org.rumbench.analysis.metric.SharedDrift;
@@ -48,10 +49,24 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
 
   PairVerdict verdict() {
     PairVerdict pair = ofEvidence();
-    return pair.isDecided() && losesByChance(pair.isWorse() ? subject : reference)
-        ? verdict(pair.ratio(), pair.interval(), pair.basis(), pair.margin(), Outcome.UNDECIDED,
-            new Bar(Obstacle.FEW_COMPACTIONS))
-        : pair;
+    if (pair.isDecided()) {
+      return losesByChance(pair.isWorse() ? subject : reference) ? barred(pair, Obstacle.FEW_COMPACTIONS) : pair;
+    }
+    boolean isOpen = pair.isCompared() || pair.obstacle() == Obstacle.NEEDS_REPEATS;
+    return isOpen && both().allMatch(this::hasTailOfFastDisk) ? barred(pair, Obstacle.FAST_DISK) : pair;
+  }
+
+  private PairVerdict barred(PairVerdict pair, Obstacle obstacle) {
+    return verdict(pair.ratio(), pair.interval(), pair.basis(), pair.margin(), Outcome.UNDECIDED, new Bar(obstacle));
+  }
+
+  /// Such a tail is that of the modelled network and CPU, which are the same for all designs.
+  private boolean hasTailOfFastDisk(CellSummary summary) {
+    return isTail() && ModelledDisk.isTooFast(summary.shown(), OfferedRate.phaseOf(metric));
+  }
+
+  private boolean isTail() {
+    return metric.isLatency() && metric.family() != MetricFamily.MEDIAN_LATENCY;
   }
 
   private PairVerdict verdict(
@@ -62,8 +77,7 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
 
   /// With few writes, a design's tail of gets depends on whether a large compaction happened to fall into the phase.
   private boolean losesByChance(CellSummary loser) {
-    boolean isTail = metric.isLatency() && metric.family() != MetricFamily.MEDIAN_LATENCY;
-    return isTail && OfferedRate.phaseOf(metric).equals(Phase.RUN) && subject.sweep().equals(reference.sweep())
+    return isTail() && OfferedRate.phaseOf(metric).equals(Phase.RUN) && subject.sweep().equals(reference.sweep())
         && AgedStore.hardlyWritesInRun(loser.shown()) && !loser.onlyScans()
         && loser.median(Metric.COMPACTION_CYCLES) < CompactionCycles.ENOUGH;
   }

@@ -117,7 +117,7 @@ public record PairVerdict(
       case NONE, TOO_WIDE, ONE_STALL -> true;
       case NEEDS_REPEATS, OVERLAPPING_STEPS ->
           Double.isFinite(margin) && (interval != null || Math.max(ratio, 1 / ratio) <= MAX_CLOSE_RATIO);
-      case UNEQUAL_RATES, UNEQUAL_PARTS, DISTURBED, FEW_COMPACTIONS, UNEQUAL_TERMS -> false;
+      case UNEQUAL_RATES, UNEQUAL_PARTS, DISTURBED, FEW_COMPACTIONS, FAST_DISK, UNEQUAL_TERMS -> false;
     };
   }
 

@@ -16,6 +16,7 @@ import org.rumbench.analysis.metric.SharedDrift;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.result.Cell;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.PairedError;
 import org.rumbench.result.PairedFigure;
@@ -121,6 +122,9 @@ public record PairedRatio(
         && summary.warnings(metric).contains(MarkKind.HARNESS_LIMIT)) {
       return Optional.of("saturated the CPU before the disk");
     }
+    if (isAtCeiling(metric, summary)) {
+      return Optional.of("reached the ceiling of the simulated client");
+    }
     if (summary.warnings(metric).contains(MarkKind.LOCKSTEP)) {
       return Optional.of("had copies of one store as replicas, which tend to merge in lockstep");
     }
@@ -129,6 +133,12 @@ public record PairedRatio(
     }
     return tooFew(metric, summary).or(() -> Optional.of("kept no events from which to count its largest compactions")
         .filter(_ -> lacksEvents(metric, summary)));
+  }
+
+  /// Whether a value is that of the simulated client, and says nothing about the design.
+  public static boolean isAtCeiling(Metric metric, CellSummary summary) {
+    return summary.cells().stream().flatMap(cell -> Warnings.marks(cell, metric))
+        .anyMatch(mark -> mark.cause() == MarkCause.IDLE_STORE);
   }
 
   /// Whether the metric is a p99.9, and the design's record cannot tell how many compactions that rests on.

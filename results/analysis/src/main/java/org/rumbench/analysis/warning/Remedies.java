@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
+import org.rumbench.analysis.metric.ModelledDisk;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.PointSettingTexts;
 import org.rumbench.analysis.verdict.Obstacle;
@@ -43,11 +44,20 @@ public record Remedies(RunRecord run) {
       case NOT_STEADY, TOO_SHORT, COLD_JVM -> mark.cause() == MarkCause.BACKLOG ? Remedy.NONE : longer(cell, phase);
       case UNSETTLED -> settle(mark, cell);
       case OVER_BUDGET -> moreMemory(cell);
+      case HARNESS_LIMIT -> cell.isSimulated() && ModelledDisk.isIn(cell) ? measured() : Remedy.NONE;
       case LOCKSTEP -> Remedy.set("workload.prepared", "off");
       case NOT_DURABLE -> Remedy.set("data.dir", ".");
       case MISSED_WRITES -> cell.hasMark(MarkKind.OVERLOADED) ? lowerRate(phase) : Remedy.NONE;
       default -> Remedy.NONE;
     };
+  }
+
+  /// For what a model of the disk cannot judge.
+  Remedy measured() {
+    boolean needsModel = setting("flash.capacityMiB") > 0
+        || PointSettingTexts.of(run, "ladder.fitDevice").anyMatch("true"::equals)
+        || isVaried("device") || isVaried("target");
+    return needsModel ? Remedy.OTHER_MEASURED : Remedy.MEASURED;
   }
 
   /// The setting that a mark names, if any.
@@ -169,10 +179,12 @@ public record Remedies(RunRecord run) {
 
   /// The command line must not override what the experiment varies.
   private Remedy set(String key, long value) {
-    boolean isVaried = isSwept(key)
-        || run.provenance().configuration().entrySet().stream()
-            .anyMatch(each -> each.getKey().matches("(point|alias)\\..*") && each.getValue().contains(key));
-    return isVaried ? inFile(key) : Remedy.set(key, value);
+    return isVaried(key) ? inFile(key) : Remedy.set(key, value);
+  }
+
+  private boolean isVaried(String key) {
+    return isSwept(key) || run.provenance().configuration().entrySet().stream()
+        .anyMatch(each -> each.getKey().matches("(point|alias)\\..*") && each.getValue().contains(key));
   }
 
   private boolean isSwept(String key) {

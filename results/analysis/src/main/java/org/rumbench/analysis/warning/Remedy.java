@@ -17,10 +17,15 @@ public record Remedy(SortedMap<String, String> settings, String advice) {
   /// Nothing helps, or the warning's own reason says what does.
   public static final Remedy NONE = advice("");
   public static final Remedy IDLE_MACHINE = advice("repeat the run on an idle machine");
+  /// The same experiment on the real clock and the machine's own disk.
+  public static final Remedy MEASURED = new Remedy(new TreeMap<>(Map.of("target", "embedded", "device", "none")), "");
+  /// The measured experiment on tails, for one that cannot do without its model.
+  public static final String MEASURED_TAILS = "latency-over-load";
+  public static final Remedy OTHER_MEASURED = advice("measure your disk with ./rumbench run " + MEASURED_TAILS);
   static final String REPEATS = "run.repeats";
   /// The options of `run` for the settings that a remedy may have.
   static final Map<String, String> OPTION_NAMES =
-      Map.of("run.seconds", "seconds", "run.rate", "rate", "memory.budgetMiB", "memory");
+      Map.of("run.seconds", "seconds", "run.rate", "rate", "memory.budgetMiB", "memory", "device", "device");
 
   /// Those of which the last value wins.
   private static final Map<String, String> OPTIONS = Map.of(REPEATS, "--repeats ", "run.seconds", "--seconds ");

@@ -86,8 +86,8 @@ public final class RunWarnings {
     String nouns = list(doubts.stream().map(each -> topic(each.metric)).distinct().toList());
     String designs = list(doubts.stream().map(each -> each.summary.design()).distinct().toList());
     boolean isOfModel = kind == MarkKind.HARNESS_LIMIT && doubts.stream().allMatch(each -> each.cell.isSimulated());
-    String subject =
-        designs + " " + (isOfModel ? "reached the limit of the simulated CPU or network" : Warnings.predicate(kind));
+    String subject = designs + " "
+        + (isOfModel ? "reached the limit of the simulated client, CPU or network" : Warnings.predicate(kind));
     String detail = "%s%s, which affects %s. For %s: %s.".formatted(subject, where(doubts),
         Group.of(doubts.getFirst().mark) == Group.FAILED ? "all metrics" : nouns,
         doubts.getFirst().summary.name(), doubts.getFirst().mark.reason());
@@ -194,12 +194,21 @@ public final class RunWarnings {
       return Optional.of(new Warning(Group.NO_EVENTS, RAREST_STALLS, Remedy.NONE, detail));
     }
     if (pair.obstacle() == Obstacle.DISTURBED || pair.warnings().stream().anyMatch(BARRING::contains)
-        || pair.lacksMetric() || pair.obstacle() == Obstacle.UNEQUAL_PARTS) {
+        || pair.lacksMetric() || pair.obstacle() == Obstacle.UNEQUAL_PARTS || isAtCeiling(pair)) {
       return Optional.empty();
     }
-    Remedy remedy = pair.obstacle() == Obstacle.UNEQUAL_RATES ? remedies.lowerRate(phase) : Remedy.NONE;
+    Remedy remedy = switch (pair.obstacle()) {
+      case UNEQUAL_RATES -> remedies.lowerRate(phase);
+      case FAST_DISK -> remedies.measured();
+      default -> Remedy.NONE;
+    };
     String subject = pair.obstacle() == Obstacle.FEW_COMPACTIONS ? "some tails" : noun;
     return Optional.of(new Warning(Group.NOT_COMPARABLE, subject + ", since " + obstacle, remedy, detail));
+  }
+
+  /// The warning of the limit already gives the reason.
+  private static boolean isAtCeiling(PairVerdict pair) {
+    return Stream.of(pair.subject(), pair.reference()).anyMatch(each -> PairedRatio.isAtCeiling(pair.metric(), each));
   }
 
   private static String topic(Metric metric) {

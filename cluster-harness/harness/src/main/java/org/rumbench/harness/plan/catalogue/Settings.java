@@ -100,6 +100,9 @@ public final class Settings {
   /// The garbage collector of a cell's JVM.
   public static final Key<String> COLLECTOR = choice("jvm.gc", "g1", List.of("g1", SERIAL, "parallel", "z"),
       "garbage collector of each measured JVM; in a simulation serial unless set");
+  public static final Key<Boolean> PRE_TOUCH = bool("jvm.preTouch", true,
+      "each measured JVM touches its whole heap at the start, so that no request waits for a page fault; without it, "
+          + "a short cell starts sooner");
   public static final Key<Long> PAUSE_MILLIS = positive("jvm.pauseMillis", 200,
       "G1's pause-time goal (MaxGCPauseMillis); a shorter one trades CPU time for tail latency")
       .onlyIf(settings -> COLLECTOR.in(settings).equals("g1"), "jvm.gc is not g1");
@@ -151,6 +154,7 @@ public final class Settings {
       PAUSE_MILLIS,
       choice("jvm.compiler", "tiered", List.of("tiered", "c1"),
           "JIT compiler of each measured JVM; c1 warms up sooner, which shortens small simulated cells"),
+      PRE_TOUCH,
       MethodKeys.PACED_SECONDS,
       bool("jvm.recording", false,
           "profile each measured JVM and draw a flame graph of its CPU time"),

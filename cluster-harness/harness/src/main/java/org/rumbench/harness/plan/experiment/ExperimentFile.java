@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricCatalogue;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Assignment;
@@ -143,6 +145,16 @@ public record ExperimentFile(
   /// Whether its summaries show throughput and latency. Without phases, they do so only on request.
   public boolean showsTimings() {
     return document.get("timings").booleanOr(!phases.isEmpty());
+  }
+
+  /// Whether its answer, its figures or a goal at a point ask for the writes or the throughput of the load.
+  public boolean showsLoad(String point) {
+    Stream<String> ofGoals = goals.stream()
+        .filter(goal -> goal.point() == null || point.equals(goal.point()) || point.equals(goal.againstPoint()))
+        .map(goal -> MetricCatalogue.ofGoal(goal).key());
+    Stream<String> ofAnswer = Stream.ofNullable(answer).flatMap(each -> each.metrics().stream());
+    return Stream.of(ofAnswer, figures.stream(), ofGoals).flatMap(keys -> keys)
+        .anyMatch(List.of(Metric.ENGINE_WRITE_LOAD.key(), Metric.LOAD_THROUGHPUT.key())::contains);
   }
 
   /// What it leaves out and what to run next; may be empty.

@@ -56,9 +56,10 @@ public final class MethodKeys {
       "age a single engine per design, count write and space amplification there, and start every replica from its "
           + "files; auto: with --data; large: with --data of at least 500 MB or 500,000 records")
       .with(Key.Trait.SWITCH);
-  static final Key<Boolean> FIT_WARM_UP = Key.bool("workload.fitWarmUp", false,
+  public static final Key<Boolean> FIT_WARM_UP = Key.bool("workload.fitWarmUp", false,
       "unless they are set, choose workload.ageing and workload.overwrites for a workload with under 10 % writes: "
-          + "age the store of one that only reads, and let one that inserts add only half of the data");
+          + "age its store, and let one that inserts add only half of the data; without timings, read directly only "
+          + "for scans");
   public static final Key<Long> JIT_SECONDS = Key.count("jvm.jitWarmUpSeconds", 0,
       "time limit of the phase jitWarmUp, which rehearses the measured phases until the JIT compiler is nearly "
           + "idle; 0: no such phase").atMost(86_400).with(Key.Trait.SWITCH);
@@ -137,21 +138,22 @@ public final class MethodKeys {
     return Math.max(AgedStore.SETTLED_OVERWRITES, Math.min(AUTO_OVERWRITES.in(settings), affordable));
   }
 
-  /// Reads alone would leave the store fresh, and the usual number of inserts would multiply its data.
+  /// So few writes would leave the store fresh, and the usual number of inserts would multiply its data.
   private static Map<String, String> fitted(Configuration settings) {
     WorkloadSpec spec = WorkloadSettings.workload(settings);
     OperationMix mix = spec.mix();
     if (!WriteMix.hasFewWrites(mix) || WriteMix.mostlyOverwrites(spec)) {
       return Map.of();
     }
+    Map<String, String> fitted = new TreeMap<>(Map.of(AGEING.name(), "3", PRECONDITIONING.name(), "0"));
     if (WriteMix.writeShare(mix) == 0) {
       // Scans need the full length for their cycles, unless forced flushes rule those out.
       String ofScans = MethodChoice.forcesFlushes(settings) ? "0.1" : "3";
-      return Map.of(AGEING.name(), "3", PRECONDITIONING.name(), "0", OVERWRITES.name(), mix.scan() > 0 ? ofScans : "2");
+      fitted.put(OVERWRITES.name(), mix.scan() > 0 ? ofScans : "2");
+    } else if (mix.netInserts(spec.queue().deleteBatch()) > 0) {
+      fitted.put(OVERWRITES.name(), Double.toString(AgedStore.COUNTED_GROWTH));
     }
-    return mix.netInserts(spec.queue().deleteBatch()) > 0
-        ? Map.of(OVERWRITES.name(), Double.toString(AgedStore.COUNTED_GROWTH))
-        : Map.of();
+    return fitted;
   }
 
   private static boolean gainsFromLength(Configuration settings) {

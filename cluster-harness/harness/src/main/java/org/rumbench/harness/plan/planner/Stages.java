@@ -66,13 +66,13 @@ final class Stages {
 
     // 3. Size and memory, either of which may follow from the other.
     deriveSizeAndMemory(point, listed, designs);
-    DeviceSettings.deriveBurst(point);
 
     // 4. The phases and their work.
     deriveWork(point);
     for (PlanExtension extension : PlanExtension.ALL) {
       deriveForStudy(point, extension);
     }
+    DeviceSettings.deriveBurst(point);
     List<PhasePlan> running = PlanExtension.withoutOmitted(point.current(), listed);
     List<PhasePlan> phases = TracePhases.derive(point, running, showsTimings(point));
 
@@ -105,7 +105,10 @@ final class Stages {
       deriveWork(trial);
       across.keyMemory().add(trial.current(), listed, designs);
     }
-    AutoMemory.derive(point, across.keyMemory(), designs);
+    // The file reads of a get are counted above the page cache, but a scan reads further ahead without one.
+    boolean onlyCountsGets = MethodKeys.FIT_WARM_UP.in(point.current()) && !experiment.showsTimings()
+        && !PhaseWork.hasScans(point.current(), listed);
+    AutoMemory.derive(point, across.keyMemory(), designs, !onlyCountsGets);
     ExternalEngines.derive(point, designs);
     SpaceLadders.derive(point, designs);
     ValueSizes.derive(point, catalogue.designs());
@@ -144,7 +147,7 @@ final class Stages {
     PlanExtension.ALL.forEach(each -> point.replace(Rule.EXTERNAL_TARGET, each.effective(point.current(), set)));
   }
 
-  boolean showsTimings(PointSettings point) {
+  private boolean showsTimings(PointSettings point) {
     return experiment.showsTimings() && !UndecidedTimings.areSkipped(point.current());
   }
 }

@@ -67,14 +67,16 @@ public final class AutoMemory {
     return applies(point.current()) && !point.isSet(MemoryBudget.KEY);
   }
 
-  /// Derives the budget and the storage. If it [#choosesBudget], `keys` must know the point.
-  public static void derive(PointSettings point, KeyMemory keys, List<EngineFactory> designs) {
+  /// Derives the budget, and the storage if the point `needsDirectReads`. If it [#choosesBudget], `keys` must know the
+  /// point.
+  public static void derive(
+      PointSettings point, KeyMemory keys, List<EngineFactory> designs, boolean needsDirectReads) {
     Configuration settings = point.current();
     if (applies(settings)) {
       if (choosesBudget(point)) {
         deriveBudget(point, keys, designs);
       }
-      if (point.isOpen(STORAGE) && DirectReads.arePossible(settings)) {
+      if (needsDirectReads && point.isOpen(STORAGE) && DirectReads.arePossible(settings)) {
         point.derive(Rule.AUTO_MEMORY, STORAGE, StoreKeys.DIRECT_READS);
       }
     }
@@ -160,8 +162,11 @@ public final class AutoMemory {
           + " times the memory budget, so caches serve many reads"
           + (budgetBytes == MIN_MIB << 20 && !TraceSettings.isOn(settings) ? "; raise --data" : ""));
     }
-    if (showsTimings && settings.text(STORAGE).matches("channel|mapped") && !settings.target().isExternal()) {
-      notices.add("reads go through the page cache, so latency and throughput leave out the disk"
+    boolean hasScans = WorkloadSettings.workload(settings).mix().scan() > 0;
+    if ((showsTimings || hasScans) && settings.text(STORAGE).matches("channel|mapped")
+        && !settings.target().isExternal()) {
+      notices.add("reads go through the page cache, so "
+          + (showsTimings ? "latency and throughput leave out the disk" : "scans make more and smaller file reads")
           + (DirectReads.arePossible(settings) ? "" : "; direct reads need Linux, and data.dir on a disk"));
     }
     return notices;

@@ -33,7 +33,7 @@ import org.rumbench.workload.KnownProperties;
 /// Turns one number of concurrent requests into the client threads, operations in flight and storage threads that it
 /// takes on each target.
 public final class Concurrency {
-  public static final String KEY = "threads";
+  public static final String KEY = KeyNames.THREADS;
   private static final int MAX_THREADS = 65_536;
   /// That number.
   public static final Key<Long> THREADS = Key.count(KEY, 0,
@@ -47,7 +47,10 @@ public final class Concurrency {
   /// Those of a node whose engine calls must not hold up its event loop.
   static final int STORAGE_THREADS = 4;
 
-  private static final String IN_FLIGHT = ".inFlight";
+  private static final String IN_FLIGHT = PhasePlan.IN_FLIGHT;
+  /// With 64, the modelled round trip would cap the load of a log before a cloud disk does.
+  private static final long SIMULATED_LOAD_IN_FLIGHT = 512;
+  private static final long SIMULATED_LOAD_BYTES = 4 << 20;
   /// The queue depth of gets on a modelled disk.
   private static final int DEVICE_READ_THREADS = 16;
 
@@ -57,6 +60,7 @@ public final class Concurrency {
   public static void derive(PointSettings point, List<PhasePlan> phases, List<EngineFactory> designs) {
     deriveThreads(point, phases);
     deriveCounted(point, phases);
+    deriveLoad(point, phases);
     Configuration settings = point.current();
     for (PhasePlan phase : phases) {
       String key = phase.name() + IN_FLIGHT;
@@ -126,6 +130,17 @@ public final class Concurrency {
     long requests = phases.stream().filter(phase -> isChosen && phase.isClosed(settings))
         .map(phase -> atOnce(settings, phase)).findFirst().orElse(THREADS.in(settings));
     point.derive(Rule.COUNTED_CONCURRENCY, MethodKeys.COUNTED_IN_FLIGHT.name(), Math.min(requests, MAX_THREADS));
+  }
+
+  /// A simulated point that only loads must saturate its disks.
+  private static void deriveLoad(PointSettings point, List<PhasePlan> phases) {
+    Configuration settings = point.current();
+    if (settings.target().hasVirtualTime() && DeviceSettings.isOn(settings) && !changesBytes(settings)
+        && new MethodChoice(settings, phases).script().pausesLoad()) {
+      long fitting = SIMULATED_LOAD_BYTES / Math.max(1, WorkloadSettings.workload(settings).meanRecordBytes());
+      point.derive(Rule.QUEUE_DEPTH, MethodKeys.IN_FLIGHT.name(),
+          Math.max(MethodKeys.IN_FLIGHT.in(settings), Math.min(fitting, SIMULATED_LOAD_IN_FLIGHT)));
+    }
   }
 
   /// A read that waits for the device or an external engine must not hold up the event loop, which would also run one

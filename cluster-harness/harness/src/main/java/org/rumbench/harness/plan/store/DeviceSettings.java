@@ -49,8 +49,12 @@ public final class DeviceSettings {
           + "0 gives the model and latencies of single-queue")
       .within(0, 3_600_000).onlyIf(DeviceSettings::isCloud, "device is not cloud");
 
-  private static final Key<Boolean> SCALES_BURST = bool("device.scaleBurst", false,
-      "shrink the burst of cloud with the data of a node below 1 GB, unless " + BURST + " is set; a whole burst "
+  /// Depth of the bucket for bandwidth, if it differs.
+  public static final Key<Double> BYTE_BURST = decimal("device.byteBurstMillis", "0",
+      "depth of cloud's token bucket for bandwidth alone; 0: " + BURST)
+      .within(0, 3_600_000).onlyIf(DeviceSettings::hasBurst, "the device has no burst");
+  public static final Key<Boolean> SCALES_BURST = bool("device.scaleBurst", false,
+      "shrink " + BYTE_BURST + " with the data of a node below 1 GB, unless it or " + BURST + " is set; a whole burst "
           + "would absorb every compaction of a small store").with(Key.Trait.SWITCH);
   /// The data of a node from which the disk has its whole burst.
   private static final double WHOLE_BURST_BYTES = 1e9;
@@ -84,6 +88,7 @@ public final class DeviceSettings {
       count("device.readIops", 0, "random 4 KiB reads per second" + PRESET).within(10, MAX_RATE),
       count("device.writeIops", 0, "random 4 KiB writes per second" + PRESET).within(10, MAX_RATE),
       BURST,
+      BYTE_BURST,
       SCALES_BURST,
       decimal("device.latencyMicros", "0",
           "time added to each read that does not occupy the device" + PRESET).within(0, 1_000_000),
@@ -135,7 +140,17 @@ public final class DeviceSettings {
         settings.longOf("device.writeBytesPerSecond"), settings.longOf("device.readIops"),
         settings.longOf("device.writeIops"), nanos(settings, "device.latencyMicros"),
         nanos(settings, "device.writeLatencyMicros"), nanos(settings, "device.syncMicros"),
-        isCloud(settings) ? (long) Math.ceil(1e6 * BURST.in(settings)) : 0);
+        isCloud(settings) ? (long) Math.ceil(1e6 * BURST.in(settings)) : 0,
+        (long) Math.ceil(1e6 * byteBurstMillis(settings)));
+  }
+
+  /// The depth of the bucket for bandwidth; 0 without a burst.
+  public static double byteBurstMillis(Configuration settings) {
+    return !hasBurst(settings) ? 0 : BYTE_BURST.isOn(settings) ? BYTE_BURST.in(settings) : BURST.in(settings);
+  }
+
+  private static boolean hasBurst(Configuration settings) {
+    return isCloud(settings) && BURST.isOn(settings);
   }
 
   /// The preset that the device follows: `cloud` without a burst is `single-queue`.
@@ -215,11 +230,12 @@ public final class DeviceSettings {
     }
   }
 
-  /// Derives the burst of [#SCALES_BURST], once the records are known.
+  /// Derives the burst of [#SCALES_BURST], once the records are known. Compactions shrink with the data, but the reads
+  /// of one request do not, so the bucket for requests keeps its depth.
   public static void deriveBurst(PointSettings point) {
     Configuration settings = point.current();
-    if (SCALES_BURST.in(settings) && isCloud(settings) && BURST.isOn(settings)) {
-      point.derive(Rule.DEVICE, BURST.name(), scaledBurstMillis(settings));
+    if (SCALES_BURST.in(settings) && hasBurst(settings) && !point.isSet(BURST.name()) && scale(settings) < 1) {
+      point.derive(Rule.DEVICE, BYTE_BURST.name(), Math.max(1, Math.round(BURST.in(settings) * scale(settings))));
     }
   }
 
@@ -227,10 +243,5 @@ public final class DeviceSettings {
   public static double scale(Configuration settings) {
     double nodeBytes = WorkloadSettings.workload(settings).loadedBytes() / MemoryBudget.nodesPerCopy(settings);
     return Math.min(1, nodeBytes / WHOLE_BURST_BYTES);
-  }
-
-  /// The burst of a model of that [#scale].
-  public static long scaledBurstMillis(Configuration settings) {
-    return Math.max(1, Math.round(BURST.in(settings) * scale(settings)));
   }
 }
