@@ -97,13 +97,6 @@
   </build>
   <profiles>
     <profile>
-      <id>deep</id>
-      <properties>
-        <!-- These tests start nodes while another module's tests run. -->
-        <testForks>1</testForks>
-      </properties>
-    </profile>
-    <profile>
       <id>tests</id>
       <activation>
         <property>

@@ -14,11 +14,14 @@ import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunStore;
 
+  /// Nightly, because it loads Cassandra for over a minute. `RunningNodeTest` runs an experiment with forced flushes on
+  /// it.
 /// Runs the `cassandra` experiment on one node, to check that its memtables are effectively the same size.
 @Tag("server")
 @Tag("deep")
 final class EqualFlushesTest {
   @Test
+  @Tag("nightly")
   void flushCountsDifferByLessThanAFifth(@TempDir Path directory) throws Exception {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     int status = new ExperimentRun(Home.present(), "test", new PrintStream(text, true, StandardCharsets.UTF_8)).run(

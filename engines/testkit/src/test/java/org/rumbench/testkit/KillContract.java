@@ -36,8 +36,10 @@ public interface KillContract extends TestedDesign {
   }
 
   /// The same check finds the design when what it appends stays in the process until a sync.
+  ///
+  /// Nightly, because it checks the check, as the mutants do.
   @Test
-  @Tag("deep")
+  @Tag("nightly")
   default void appendsThatStayInTheProcessAreFoundByKillingIt(
       @TempDir(factory = OnTheBuildsDisk.class) Path directory) {
     KillCheck check = new KillCheck(HeldBackFactory.over(KillCheck.sized(factory())), directory);

@@ -37,12 +37,15 @@ class CrashCommandTest {
   }
 
   /// Without the mechanism, the same script makes other storage calls.
+  ///
+  /// Nightly, because it checks the reach of the search, as the mutants do. `aRunTellsWindowsAndCounts` runs the
+  /// command.
   @ParameterizedTest
   @CsvSource({
     "leveled, manifestBytes=4m", "two-component, manifestBytes=4m", "wisckey, manifestBytes=4m",
     "wisckey, relocateInCompaction=false", "wisckey, verifyDeadSegments=true"
   })
-  @Tag("deep")
+  @Tag("nightly")
   void anEvenSeedReachesWhatTheMiniatureDoesNot(String engine, String without) {
     String options = "crash --engine " + engine + " --seeds 6 --outcomes 1";
 

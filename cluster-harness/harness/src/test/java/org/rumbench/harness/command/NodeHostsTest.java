@@ -174,8 +174,10 @@ class NodeHostsTest {
     refusal(local("early")).expectOneLine(2, "the clock of node-2 on 127.0.0.3 is ");
   }
 
+  /// Nightly, because it waits out the silence and runs again. `CellAbortTest` has a cell that hangs, and `ResumeTest`
+  /// a resume.
   @Test
-  @Tag("deep")
+  @Tag("nightly")
   void aSilentHostFailsItsCellAndTheRunResumes() throws IOException {
     TestNodes.Started run =
         run(local("launcher"), HOSTS, "engines=leveled,bitcask", "workload.records=200", "run.seconds=6")

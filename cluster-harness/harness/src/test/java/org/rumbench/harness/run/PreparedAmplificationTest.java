@@ -53,10 +53,12 @@ class PreparedAmplificationTest {
 
   @TempDir private Path directory;
 
+  /// Nightly, because each workload runs both ways. The generated workloads below do the same.
   @ParameterizedTest
   @ValueSource(strings = {
     "workload.spec=a engines=leveled", "workload.spec=b engines=bitcask", "workload.spec=f engines=bitcask",
     "requestdistribution=hotspot engines=leveled"})
+  @Tag("nightly")
   void overwritesTakeTheShortcutAndAgree(String workload) throws Exception {
     assertThat(isPrepared(workload)).isTrue();
     assertAgreement(workload);

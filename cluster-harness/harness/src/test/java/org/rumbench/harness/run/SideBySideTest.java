@@ -167,7 +167,9 @@ class SideBySideTest {
     assertThat(verified("run").cells()).singleElement().matches(Cell::isComplete);
   }
 
+  /// Nightly, because it runs prepared stores twice. `ResumeTest` resumes a real run.
   @Test
+  @Tag("nightly")
   void anInterruptKeepsTheStoreThatWasAgedAheadAndTheResumeTimesItsCellsAlone() throws Exception {
     Process process = start(faulty(PREPARED, Fault.CRAWLS_ONCE));
     BufferedReader lines = process.inputReader(UTF_8);

@@ -58,8 +58,11 @@ final class RocksdbAgreementTest {
   /// The first shape is the default of both sides. Which runs count as similar turns on a percent of their size, so
   /// another seed moves either side's writes by up to 10 %; the sizes are therefore judged by their mean. A full
   /// compaction comes about every two overwrites, and mean space needs several.
+  ///
+  /// Nightly, because it overwrites two stores many times. `leveledAgrees` makes the same comparison.
   @ParameterizedTest
   @ValueSource(strings = {"4", "8"})
+  @Tag("nightly")
   void universalAgrees(String sortedRuns) {
     assertAgreement(Stream.of(300, 900, 2_000)
         .map(records -> ratios(records, 10, design(new UniversalFactory(), Map.of("runTrigger", sortedRuns)),
