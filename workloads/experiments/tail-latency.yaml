@@ -41,11 +41,11 @@ points:
   reads-first: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.order: reads-first}}
   depth-12: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.totalWriteBackDepth: 12}}
   depth-48: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.totalWriteBackDepth: 48}}
-  short-burst: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.burstMillis: 31}}
+  short-burst: {maxRepeats: 0, settings: {ladder.backgroundShare: 0, device.byteBurstMillis: 31}}
 labels:
   limited: rate-limited
   reads-first: reads served first
   depth-12: 12 writes in flight
   depth-48: 48 writes in flight
-  short-burst: a burst of 31 ms
+  short-burst: a burst of bytes of 31 ms
 figures: [ladder.disk-load, read-p99, read-p999, write-p99]

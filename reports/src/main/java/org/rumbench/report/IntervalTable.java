@@ -6,6 +6,7 @@ import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.BlockInterval;
@@ -18,6 +19,7 @@ final class IntervalTable {
   static String html(View view) {
     List<Metric> metrics = Intervals.METRICS.stream()
         .filter(metric -> !metric.equals(Metric.CLUSTER_WRITE) && !metric.equals(Metric.REQUEST_FILE_READS))
+        .map(metric -> SimulatedDisks.shown(view.run(), metric))
         .filter(metric -> view.summaries().stream().anyMatch(each -> Intervals.of(metric, each.shown()).isPresent()))
         .toList();
     if (metrics.isEmpty()) {

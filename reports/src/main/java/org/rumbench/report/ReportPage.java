@@ -243,12 +243,15 @@ public final class ReportPage {
         .append(term("Write amplification", "Bytes written to files per key and value byte that clients wrote; "
             + "repairs count in the numerator only. Engine: per replica. Cluster: all replicas per client byte."))
         .append(term("Read amplification", "File reads and file bytes per get, including value logs and blobs. The "
-            + "page cache may serve them; device reads are those that it did not."))
+            + "page cache may serve them; disk or device reads are those that it did not."))
         .append(term("Read before write", "File bytes that a replica reads to merge a write with its siblings; 0 for "
             + "blind writes."))
         .append(term("Space amplification", "Disk bytes per live key and value byte. The mean covers the same writes as "
-            + "the write amplification and omits preallocated space; the peak covers all phases after loading and "
-            + "includes it. A final value can be anywhere in a compaction cycle."))
+            + "the write amplification and omits preallocated space; the peak includes it, and is that of "
+            + (run.cells().stream().anyMatch(cell -> cell.space() != null && cell.space().replicaPeak() != null)
+                ? "the fullest replica over those writes"
+                : "all nodes together, usually over all phases after loading")
+            + ". A final value can be anywhere in a compaction cycle."))
         .append(term("Memory", "A node needs about its peak memory plus any further keys times the memory per key. "
             + "The value per key depends on the number and size of the records, and leaves out an index in the cache, "
             + "such as WiscKey's key tree."))

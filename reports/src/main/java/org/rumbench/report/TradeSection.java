@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.metric.Uncertainty;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.verdict.Placing;
@@ -43,7 +44,8 @@ final class TradeSection {
     Choice choice = new Choice("trade", "Trade-off");
     for (Trade trade : TRADES) {
       if (view.run().experiment().showsTimings() || !trade.y().isTimed()) {
-        figure(view, choice, new Trade(Headlines.shown(view.run(), trade.x()), trade.y()));
+        figure(view, choice,
+            new Trade(Headlines.shown(view.run(), trade.x()), SimulatedDisks.shown(view.run(), trade.y())));
       }
     }
     return choice.html();

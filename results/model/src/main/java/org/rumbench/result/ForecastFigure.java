@@ -35,7 +35,9 @@ public record ForecastFigure(
       case SOURCES_PER_READ -> read == null ? null : read.sourcesPerRead();
       case SETTLED_SPACE -> settled.space().allocatedOverLiveRatio();
       case AVERAGE_SPACE -> space == null ? null : Ratio.of(space.averageBytes(), (double) settled.space().liveBytes());
-      case PEAK_SPACE -> space == null ? null : space.peakOfReplica(settled.space().liveBytes());
+      case PEAK_SPACE -> space == null || space.replicaPeak() != null
+          ? GoalFigure.peakSpace(cell, SpaceUse::peakOfReplica)
+          : space.peakOfSum(settled.space().liveBytes());
     };
   }
 }

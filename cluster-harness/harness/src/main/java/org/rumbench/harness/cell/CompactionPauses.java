@@ -6,6 +6,7 @@ import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.harness.targets.SimulatedTarget;
 import org.rumbench.result.BlockInterval;
 import org.rumbench.workload.Driver;
 
@@ -24,7 +25,11 @@ final class CompactionPauses implements AutoCloseable {
   private final Sampler sampler;
   private final CellTime.Repetition peakSampling;
   private Consumer<List<NodeSample>> observer = _ -> {};
+  private final boolean isSimulated;
   private volatile boolean isWaiting;
+  /// Whether a pause without a backlog is left out.
+  private boolean skipsIdle;
+  private boolean hasBacklog;
   private double operationsPerPause;
   private long leftOperations;
   private long leftPauses;
@@ -33,6 +38,7 @@ final class CompactionPauses implements AutoCloseable {
     this.driver = driver;
     this.target = stage.target();
     this.sampler = sampler;
+    this.isSimulated = target instanceof SimulatedTarget;
     this.peakSampling = stage.time().every(target.lookNanos() / PEAK_SAMPLES_PER_LOOK, 0, () -> {
       if (isWaiting) {
         sampler.samplePeaks();
@@ -52,6 +58,8 @@ final class CompactionPauses implements AutoCloseable {
   /// Spreads the pauses over the steps of one kind, the last at their end. Each ends with a sample for `onSample`.
   void plan(CellScript script, CellScript.Kind kind, Consumer<List<NodeSample>> onSample) {
     observer = onSample;
+    // Draining the requests in flight would cap the throughput of a log. A real engine may not report its backlog.
+    skipsIdle = isSimulated && kind == CellScript.Kind.LOAD;
     leftOperations = CellScript.operations(script.steps(kind));
     leftPauses = BlockInterval.BLOCKS * perBlock(script, kind);
     operationsPerPause = leftOperations / (double) leftPauses;
@@ -64,7 +72,14 @@ final class CompactionPauses implements AutoCloseable {
     resume();
   }
 
+  /// Whether the driver waits for [#pause]. It goes on by itself where a pause is left out.
   boolean isDue() {
+    if (skipsIdle && !hasBacklog && driver.isPausing()) {
+      hasBacklog = Overheads.debt(target.sample()) > 0;
+      if (!hasBacklog) {
+        resume();
+      }
+    }
     return driver.isPaused();
   }
 
@@ -78,6 +93,7 @@ final class CompactionPauses implements AutoCloseable {
   }
 
   private void resume() {
+    hasBacklog = false;
     if (leftPauses == 0) {
       driver.pauseAfter(Long.MAX_VALUE);
       return;

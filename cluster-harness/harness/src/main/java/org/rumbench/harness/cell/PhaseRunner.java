@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.PhasePlan;
@@ -120,10 +122,12 @@ record PhaseRunner(
 
   /// Reports a finished phase, and writes the cell so far in case this process is killed.
   void store(Phase phase) throws IOException {
-    String rate =
-        order.isSideBySide() ? "" : String.format(Locale.ROOT, "  %,9.0f op/s", phase.sustainedOperationsPerSecond());
-    progress.accept(String.format(
-        Locale.ROOT, "%-13s %5.1f s%s%s", PhaseNames.of(phase), phase.durationSeconds(), rate, remarks(phase)));
+    boolean isLoad = phase.name().equals(Phase.LOAD);
+    double seconds = phase.durationSeconds() + (isLoad ? Objects.requireNonNullElse(phase.settleSeconds(), 0.0) : 0);
+    double perSecond = isLoad ? Metric.LOAD_THROUGHPUT.ofPhase(phase).orElse(0) : phase.sustainedOperationsPerSecond();
+    String rate = order.isSideBySide() ? "" : String.format(Locale.ROOT, "  %,9.0f op/s", perSecond);
+    progress.accept(
+        String.format(Locale.ROOT, "%-13s %5.1f s%s%s", PhaseNames.of(phase), seconds, rate, remarks(phase)));
     if (phase.name().equals(Phase.JIT_WARM_UP)) {
       return; // The JSON writer would keep the compiler busy in the first measured phase.
     }

@@ -13,6 +13,8 @@ final class SpacePeaks {
   private record Peak(long allocatedBytes, int parts, long liveBytes) {}
 
   private final boolean isGrowing;
+  /// A node that joins later holds no share at first.
+  private int nodesAtStart;
   private Peak ofSum = new Peak(0, 1, 0);
   private Peak ofReplica = ofSum;
 
@@ -27,7 +29,9 @@ final class SpacePeaks {
         nodes.stream().mapToLong(Sampler::allocated).filter(bytes -> bytes > 0).summaryStatistics();
     if (disks.getCount() > 0) {
       ofSum = higher(ofSum, new Peak(disks.getSum(), 1, liveBytes));
-      ofReplica = higher(ofReplica, new Peak(disks.getMax(), (int) disks.getCount(), liveBytes));
+      nodesAtStart = nodesAtStart == 0 ? (int) disks.getCount() : nodesAtStart;
+      int holders = (int) Math.min(nodesAtStart, disks.getCount());
+      ofReplica = higher(ofReplica, new Peak(disks.getMax(), holders, liveBytes));
     }
   }
 

@@ -13,6 +13,7 @@ import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.verdict.Placing;
 
 /// The [ValueTable] for the terminal.
@@ -144,7 +145,8 @@ final class AnswerText {
       return (RunText.wrap(column.name(), HEADING_WIDTH) + column.unit()).lines().toList();
     }
     Metric metric = table.metrics().get(index);
-    if (metric.family() == MetricFamily.GET_READS || metric.equals(Metric.SCAN_FILE_READS)) {
+    boolean isOfReads = metric.family() == MetricFamily.GET_READS || metric.family() == MetricFamily.SCAN_READS;
+    if (isOfReads && !SimulatedDisks.countsReads(metric)) {
       return RunText.wrap(column.unit(), BRIEF_HEADING_WIDTH).lines().toList();
     }
     boolean needsNoUnit = Headlines.impliesUnit(metric) && !column.unit().equals(ValueTable.MEAN_AND_PEAK);

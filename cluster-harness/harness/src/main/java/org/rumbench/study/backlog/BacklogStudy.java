@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.answer.TimeCurves;
 import org.rumbench.analysis.metric.CellSummary;
@@ -16,13 +17,15 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
-import org.rumbench.result.GoalFigure;
+import org.rumbench.result.Layer;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Ratio;
+import org.rumbench.result.SpaceUse;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Study;
@@ -41,8 +44,8 @@ public final class BacklogStudy implements Study {
   static final double MAX_BUSY_PERCENT = 95;
 
   /// The core metric leaves out the measured phases, in which a rate limit defers its work.
-  private static final Metric PEAK_UNDER_LOAD = new Metric(
-      metric("peak-space", "Peak space of all nodes and phases", "×"), MetricFamily.OTHER, BacklogStudy::peakUnderLoad);
+  private static final Metric PEAK_UNDER_LOAD = new Metric(metric("peak-space", "Peak space of all phases", "×"),
+      MetricFamily.OTHER, BacklogStudy::peakUnderLoad);
 
   private static final List<String> LIMITS = List.of("compactionBytesPerSecond", "mergeBytesPerSecond");
   private static final Key<Boolean> ON = Key.bool(NAME + ".report", false,
@@ -53,8 +56,10 @@ public final class BacklogStudy implements Study {
   }
 
   private static OptionalDouble peakUnderLoad(Cell cell) {
-    Double peak = GoalFigure.peakSpace(cell, (space, liveBytes) -> Ratio.of(space.peakBytes(), liveBytes));
-    return peak == null ? OptionalDouble.empty() : OptionalDouble.of(peak);
+    SpaceUse space = cell.space();
+    return cell.amplification(Layer.ENGINE, Amplification.SETTLED).stream()
+        .flatMap(end -> Stream.ofNullable(space == null ? null : Ratio.of(space.peakBytes(), end.space().liveBytes())))
+        .mapToDouble(Double::doubleValue).findFirst();
   }
 
   @Override

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.rumbench.analysis.metric.ModelledDisk;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.harness.targets.SimulatedLimits;
 import org.rumbench.storage.IoPurpose;
@@ -101,7 +101,7 @@ final class DeviceProbe implements Probe {
     observations.put(prefix + DEVICE_NANOS, (double) deviceNanos);
     recordUsage(prefix);
     limits.filter(SimulatedLimits::isCpuBusierThanDisks)
-        .ifPresent(_ -> observations.put(prefix + ModelledDisk.TOO_FAST, 1.0));
+        .ifPresent(_ -> observations.put(prefix + SimulatedDisks.TOO_FAST, 1.0));
     if (!Double.isNaN(peakShare)) {
       observations.put(prefix + PEAK_SHARE, peakShare);
     }

@@ -44,7 +44,7 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
     blocks.add(new StudyView.Details("Every setting", everySetting(summaries)));
     String phase = FrontierStudy.countsAmplificationPhase(settings) ? "amplification" : "last";
     blocks.add(new StudyView.Note("Write and mean space amplification cover the " + phase + " phase, logs included; "
-        + "the other values cover all phases, and the peak includes preallocated space. "
+        + "the peak includes preallocated space. "
         + "Arguments come on top of the run's own, which the rings also have. "
         + "The finding interpolates between presets, and values within 15 % tie. A design may do better with other "
         + "options. Set " + FrontierStudy.NAME + ".spaceBounds for other bounds. *: a warning affects the value."));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,11 +13,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.answer.NextStep;
 import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.compare.FigureChange;
+import org.rumbench.analysis.compare.RunComparison;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.verdict.GoalRow;
 import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.warning.Warning;
+import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.harness.plan.planner.Plans;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
@@ -56,6 +63,30 @@ class ClientCeilingTest {
     assertThat(Warning.line(answer.warnings())).contains("the model cannot judge this disk");
     assertThat(next.settings()).isEqualTo(Map.of("target", "embedded", "device", "none"));
     assertThat(new Plans(directory).of(READS, "target=embedded", "device=none").cells()).isNotEmpty();
+  }
+
+  @Test
+  void norDoGoalsAndCompareJudgeTheCeiling() throws Exception {
+    SmallRuns runs = new SmallRuns(directory);
+    String withGoal = READS + "goals: [{name: fast, metric: max-throughput, of: value, atLeast: 1}]";
+    RunRecord base = runs.run(withGoal, "engines=bitcask");
+    RunRecord candidate = runs.run(withGoal, "engines=bitcask link.jitterMicros=60");
+
+    assertThat(GoalRow.of(base).getFirst().verdict()).isNotEqualTo(GoalRow.Verdict.MET);
+    assertThat(RunComparison.of(base, candidate, false, Set.of("link.jitterMicros")).changes())
+        .filteredOn(change -> change.metric().equals(Metric.MAX_THROUGHPUT)).singleElement()
+        .extracting(FigureChange::verdict).isEqualTo(FigureChange.Verdict.NONE);
+  }
+
+  @Test
+  void anExperimentThatNeedsItsModelLeadsToAnotherOne() throws Exception {
+    RunRecord run = new SmallRuns(directory).run(READS + "sweep: {device.order: [arrival, reads-first]}",
+        "engines=bitcask");
+    NextStep next = NextStep.of(run, RunAnswer.of(run, List.of())).orElseThrow();
+    ExperimentFile other = ExperimentFile.find(next.experiment(), Path.of("../../workloads/experiments"));
+
+    assertThat(next.command()).startsWith("./rumbench run latency-over-load ").doesNotContain("device");
+    assertThat(ExperimentPlan.of(other, next.settings(), Engines.all()).cells()).isNotEmpty();
   }
 
   @ParameterizedTest

@@ -10,7 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.compare.FigureChange;
+import org.rumbench.analysis.compare.RunComparison;
+import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.result.Cell;
 import org.rumbench.result.RunJson;
 import org.rumbench.result.RunRecord;
 
@@ -33,11 +38,12 @@ class DiskReadsTest {
 
   @Test
   void theUnwrittenTailOfALogIsFreeLikeAMemtable() throws Exception {
-    RunRecord run = new SmallRuns(directory).run(RECENT, "floor=false");
+    SmallRuns runs = new SmallRuns(directory);
+    RunRecord run = runs.run(RECENT, "floor=false");
     ValueTable table = RunAnswer.of(run, List.of()).table();
 
     assertThat(table.metrics()).map(Metric::key).contains("disk-reads").doesNotContain("file-reads");
-    assertThat(table.columns()).map(ValueTable.Column::name).anyMatch(name -> name.equalsIgnoreCase("disk reads"));
+    assertThat(RunText.firstScreen(AnsweredRun.of(runs.last()))).containsPattern("(?s)disk reads.*per get");
     assertThat(SmallRuns.value(run, "bitcask", "disk-reads"))
         .isLessThan(0.9 * SmallRuns.value(run, "bitcask", "file-reads"))
         .isCloseTo(SmallRuns.value(run, "bitcask", "device.reads-per-get"), withinPercentage(1));
@@ -59,8 +65,25 @@ class DiskReadsTest {
         .isLessThan(1.5 * SmallRuns.value(whole, "wisckey", "read-p99"));
     assertThat(SmallRuns.value(scaled, "wisckey", "scan-disk-reads"))
         .isCloseTo(SmallRuns.value(scaled, "wisckey", "scan-file-reads"), withinPercentage(5));
-    RunRecord older = RunJson.read(
-        RunJson.write(scaled).replaceAll("(\"assumed.device.burstMillis\" *: *)1000.0", "$18.0"));
-    assertThat(SmallRuns.unjudged(older, scaled)).contains("read-p99").doesNotContain("scan-file-reads");
+    RunRecord older = RunJson.read(RunJson.write(SmallRuns.without(scaled, "device.byteBurstMillis"))
+        .replaceAll("(device.burstMillis\" *: *\"?)1000", "$18"));
+    assertThat(SmallRuns.unjudged(older, scaled)).contains("read-p99");
+    assertThat(RunComparison.of(older, scaled).changes())
+        .filteredOn(change -> change.metric().key().equals("scan-disk-reads")).singleElement()
+        .extracting(FigureChange::verdict).isEqualTo(FigureChange.Verdict.NO_CHANGE);
+  }
+
+  @Test
+  void theTableOfWorkloadsAndTheClusterHaveThemToo() throws Exception {
+    RunRecord run = new SmallRuns(directory).run("ycsb-suite", "points=a,c engines=bitcask workload.records=2000 "
+        + "workload.overwrites=3 workload.ageing=2 memory.budgetMiB=1 max.seconds=1 run.seconds=1 run.rate=100");
+    Cell updated = run.cells().getFirst();
+    Metric reads = MetricCatalogue.find(MetricCatalogue.of(run), "request-disk-reads").orElseThrow();
+
+    assertThat(RunAnswer.of(run, List.of()).table().rows()).map(ValueTable.Row::group)
+        .contains("Disk reads per get or scan, at one replica");
+    assertThat(Intervals.of(reads, updated).orElseThrow().value()).isEqualTo(reads.of(updated).orElseThrow());
+    assertThat(SmallRuns.value(run, "bitcask", "cluster-disk-reads"))
+        .isCloseTo(2 * reads.of(updated).orElseThrow(), withinPercentage(5));
   }
 }

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.compare.RunComparison;
+import org.rumbench.result.ReplicaPeak;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.SpaceUse;
 
 /// Peak space is what one disk must hold while compaction keeps up.
 @Tag("deep")
@@ -39,5 +43,15 @@ class ReplicaPeakTest {
     RunRecord older = SmallRuns.without(three, "replicaPeak");
     assertThat(SmallRuns.value(older, "size-tiered", "engine-space-peak")).isCloseTo(peakOfSum, withinPercentage(0.01));
     assertThat(SmallRuns.unjudged(older, three)).containsOnly("engine-space-peak", "cluster-space-peak");
+    assertThat(RunComparison.of(older, three, false, Set.of("workload.overwrites")).isOfOneExperiment()).isFalse();
+  }
+
+  @Test
+  void aNodeThatJoinsDoesNotShrinkTheShareOfTheOthers() throws Exception {
+    RunRecord run = new SmallRuns(directory).run(STAGGERED + "membership: [{kind: join, at: 1}]",
+        "workload.overwrites=0 run.seconds=4 run.rate=1000");
+
+    assertThat(run.cells().getFirst().space()).extracting(SpaceUse::replicaPeak).extracting(ReplicaPeak::nodes)
+        .isEqualTo(3);
   }
 }

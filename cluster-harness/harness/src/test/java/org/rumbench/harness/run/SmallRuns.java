@@ -21,18 +21,27 @@ import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunJson;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.StoredRun;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Runs and verifies experiments, with their cells in this JVM.
-record SmallRuns(Path directory) {
+final class SmallRuns {
+  private final Path directory;
+  private Path out;
+
+  SmallRuns(Path directory) {
+    this.directory = directory;
+    this.out = directory;
+  }
+
   /// `experiment` is the name of a built-in one, or the text of a file. `settings` are `key=value`, between spaces.
   RunRecord run(String experiment, String settings) throws IOException, InterruptedException {
     Path file = experiment.contains(":")
         ? Files.writeString(directory.resolve("small.yaml"), experiment)
         : Path.of("../../workloads/experiments", experiment + ".yaml");
-    Path out = Files.createTempDirectory(directory, "run").resolve("run");
+    out = Files.createTempDirectory(directory, "run").resolve("run");
     PrintStream terminal = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
     Map<String, String> given = Stream.of(settings.split(" ", -1)).map(each -> each.split("=", 2))
         .collect(Collectors.toMap(each -> each[0], each -> each[1]));
@@ -41,7 +50,11 @@ record SmallRuns(Path directory) {
 
     assertThat(command.run(file.toString(), given, out)).isZero();
     assertThat(RunChecks.verify(out)).isEmpty();
-    return RunStore.load(out).record();
+    return last().record();
+  }
+
+  StoredRun last() throws IOException {
+    return RunStore.load(out);
   }
 
   static double value(RunRecord run, String design, String metric) {

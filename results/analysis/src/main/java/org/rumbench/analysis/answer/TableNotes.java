@@ -26,6 +26,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.SpaceUse;
 
 /// The sentences below a table, on how to read its values.
 final class TableNotes {
@@ -57,7 +58,10 @@ final class TableNotes {
     }
     if (cells.stream().filter(WorkloadTable::isLoadAlone).flatMap(cell -> cell.phases().stream())
         .anyMatch(load -> load.settleSeconds() == null)) {
-      notes.add("This older run omits the load's pending compactions, and takes peaks of all nodes together.");
+      notes.add("This older run omits the load's pending compactions.");
+    }
+    if (cells.stream().anyMatch(TableNotes::hasPeakOfSum)) {
+      notes.add("Older peaks are those of all nodes together.");
     }
     notes.addAll(table.notes());
     notes.addAll(general(workloads, table));
@@ -128,6 +132,11 @@ final class TableNotes {
       Footprint.scope(run).ifPresent(notes::add);
     }
     return notes;
+  }
+
+  private static boolean hasPeakOfSum(Cell cell) {
+    SpaceUse space = cell.space();
+    return space != null && space.replicaPeak() == null && Metric.CLUSTER_SPACE_PEAK.of(cell).isPresent();
   }
 
   /// A reason that the note on other values gives is not repeated.

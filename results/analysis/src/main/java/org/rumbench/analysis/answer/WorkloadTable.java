@@ -15,8 +15,8 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
-import org.rumbench.analysis.metric.ModelledDisk;
 import org.rumbench.analysis.metric.OfferedRate;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Names;
 import org.rumbench.analysis.verdict.Rivals;
@@ -58,8 +58,8 @@ final class WorkloadTable {
     sections.add(new Section("Write amplification", Metric.ENGINE_WRITE));
     sections.add(new Section(
         "Space amplification, mean (peak)", "%s (%s)", List.of(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK)));
-    Metric reads = ModelledDisk.shown(run, Metric.REQUEST_FILE_READS);
-    String source = ModelledDisk.countsReads(reads) ? "Disk" : "File";
+    Metric reads = SimulatedDisks.shown(run, Metric.REQUEST_FILE_READS);
+    String source = SimulatedDisks.countsReads(reads) ? "Disk" : "File";
     sections.add(new Section(source + " reads per get or scan, at one replica", reads));
     if (run.experiment().showsTimings()) {
       sections.add(new Section("Throughput, op/s (higher is better)", Headlines.shown(run, Metric.MAX_THROUGHPUT)));

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
-import org.rumbench.analysis.metric.ModelledDisk;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.result.Cell;
@@ -28,11 +28,11 @@ final class WorkloadText {
   static List<String> sentences(RunRecord run, ValueTable table) {
     String timing = run.cells().stream().anyMatch(Cell::isSimulated) ? "modelled " : "";
     Metric throughput = Headlines.shown(run, Metric.MAX_THROUGHPUT);
-    Metric reads = ModelledDisk.shown(run, Metric.REQUEST_FILE_READS);
+    Metric reads = SimulatedDisks.shown(run, Metric.REQUEST_FILE_READS);
     List<String> sentences = Stream.of(
             sentence(table, new Subject("write amplification", Metric.ENGINE_WRITE, Metric.ENGINE_WRITE_LOAD),
                 new Subject("mean space amplification", Metric.ENGINE_SPACE_MEAN)),
-            sentence(table, new Subject(ModelledDisk.countsReads(reads) ? "disk reads" : "file reads", reads),
+            sentence(table, new Subject(SimulatedDisks.countsReads(reads) ? "disk reads" : "file reads", reads),
                 new Subject(timing + "throughput", throughput, Metric.LOAD_THROUGHPUT)),
             sentence(table, new Subject(timing + "read p99", Metric.READ_P99), new Subject("p99.9", Metric.READ_P999)))
         .filter(sentence -> !sentence.isEmpty()).toList();

@@ -46,6 +46,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
   private static final String FORCED_FLUSHES = "workload.forcedFlushes";
   /// An automatic one follows the designs and points of a run, so a difference in it is none of the build.
   private static final String MEMORY_BUDGET = "memory.budgetMiB";
+  private static final String BYTE_BURST = "device.byteBurstMillis";
   private static final double GIB = 1 << 30;
 
   /// Settings that change no metric.
@@ -90,6 +91,11 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
       // A release without this setting always forced flushes.
       add(all, FORCED_FLUSHES, base.provenance().configuration().getOrDefault(FORCED_FLUSHES, "true"),
           candidate.provenance().configuration().getOrDefault(FORCED_FLUSHES, "true"));
+    }
+    if (base.provenance().configuration().containsKey(BYTE_BURST)
+        != candidate.provenance().configuration().containsKey(BYTE_BURST)) {
+      // A build without that setting scaled this one, which the method's parts then show.
+      keys.remove("device.burstMillis");
     }
     keys.removeIf(key -> isSwept(base, key) && isSwept(candidate, key));
     keys.removeIf(key -> key.startsWith(ENGINE) && engines.stream().noneMatch(key::startsWith));

@@ -38,7 +38,7 @@ public final class ClusterCosts {
   public static List<Metric> leading(RunRecord run) {
     List<Metric> ofReplica =
         List.of(Metric.ENGINE_WRITE, Headlines.shown(run, Metric.ENGINE_SPACE_MEAN), Metric.FILE_READS);
-    return shown(run, ModelledDisk.shown(run, ofReplica)).stream().filter(BY_REPLICA_METRIC::containsValue).toList();
+    return shown(run, SimulatedDisks.shown(run, ofReplica)).stream().filter(BY_REPLICA_METRIC::containsValue).toList();
   }
 
   /// The cluster's metrics in place of a replica's, if the replication varies.

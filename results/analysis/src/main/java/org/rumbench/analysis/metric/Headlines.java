@@ -42,7 +42,7 @@ public final class Headlines {
         phases.forEach(phase -> metrics.add(metric.in(phase)));
       }
     }
-    return ModelledDisk.shown(run, withScans(run, List.copyOf(metrics)));
+    return SimulatedDisks.shown(run, withScans(run, List.copyOf(metrics)));
   }
 
   /// Adds the file reads per scan, after those per get or else last, if some cell scans and no metric has that cost.

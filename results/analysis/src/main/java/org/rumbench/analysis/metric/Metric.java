@@ -348,11 +348,11 @@ public final class Metric {
   /// Those of [#FILE_READS] that reach a simulated disk.
   public static final Metric DISK_READS = core("disk-reads", MetricFamily.GET_READS,
       "Read amplification, engine: reads of the simulated disk per get", "per read", LOWER, COUNT,
-      cell -> ModelledDisk.reads(cell, DiskReads::ofGets, (double) FileReads.gets(cell)));
+      cell -> SimulatedDisks.reads(cell, DiskReads::ofGets, (double) FileReads.gets(cell)));
   /// The same of [#SCAN_FILE_READS].
   public static final Metric SCAN_DISK_READS = core("scan-disk-reads", MetricFamily.SCAN_READS,
       "Read amplification, engine: reads of simulated disks per scan, on all replicas", "per scan", LOWER, COUNT,
-      cell -> ModelledDisk.reads(cell, DiskReads::ofScans, (double) FileReads.scans(cell)));
+      cell -> SimulatedDisks.reads(cell, DiskReads::ofScans, (double) FileReads.scans(cell)));
   /// The same of [#REQUEST_FILE_READS].
   public static final Metric REQUEST_DISK_READS = core("request-disk-reads", MetricFamily.REQUEST_READS,
       "Read amplification, engine: reads of the simulated disk per get, or else per scan, at one replica", "per read",
@@ -362,7 +362,7 @@ public final class Metric {
   /// The same of [#CLUSTER_FILE_READS].
   public static final Metric CLUSTER_DISK_READS = core("cluster-disk-reads", MetricFamily.GET_READS,
       "Read amplification, cluster: reads of all simulated disks per get", "per read", LOWER, COUNT,
-      cell -> ModelledDisk.reads(cell, DiskReads::ofGets, (double) FileReads.clientGets(cell)));
+      cell -> SimulatedDisks.reads(cell, DiskReads::ofGets, (double) FileReads.clientGets(cell)));
 
   private static final List<Metric> RATE_DEPENDENT =
       List.of(DEBT, ENGINE_WRITE_BURST, MEMORY_PEAK, MEMORY_PEAK_PER_NODE);

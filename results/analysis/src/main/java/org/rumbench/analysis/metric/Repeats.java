@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.statistics.MedianInterval;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.Cell;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 
 /// Which repeats of a design at one point are samples of a figure: those that were measured to the end, each once.
@@ -57,7 +58,13 @@ public final class Repeats {
     List<MarkKind> bypass = cell.hasBypassedDisk() ? List.of(MarkKind.CACHED_READS) : List.of();
     List<MarkKind> distorted = List.of(MarkKind.OVERLOADED, MarkKind.DISTURBED, MarkKind.UNCOUNTED_WRITES);
     return Stream.of(INCOMPLETE, UNLIKE, bypass, distorted).flatMap(List::stream)
-        .filter(Warnings.on(cell, metric)::contains).findFirst();
+        .filter(Warnings.on(cell, metric)::contains).findFirst()
+        .or(() -> Optional.of(MarkKind.HARNESS_LIMIT).filter(_ -> isAtCeiling(cell, metric)));
+  }
+
+  /// Whether a value is that of the simulated client, and says nothing about the design.
+  public static boolean isAtCeiling(Cell cell, Metric metric) {
+    return Warnings.marks(cell, metric).anyMatch(mark -> mark.cause() == MarkCause.IDLE_STORE);
   }
 
   /// Whether a cell did its design's own work at its own speed.

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
-import org.rumbench.analysis.metric.ModelledDisk;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoalFigure;
@@ -35,8 +35,8 @@ public final class ComparedMetrics {
   /// File reads stay unless both runs have counted their disks.
   private static List<Metric> withDiskReads(List<Metric> metrics, RunRecord base, RunRecord candidate) {
     return metrics.stream().map(metric -> {
-      Metric shown = ModelledDisk.shown(base, metric);
-      return shown.equals(ModelledDisk.shown(candidate, metric)) ? shown : metric;
+      Metric shown = SimulatedDisks.shown(base, metric);
+      return shown.equals(SimulatedDisks.shown(candidate, metric)) ? shown : metric;
     }).toList();
   }
 

@@ -6,13 +6,12 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
-import org.rumbench.analysis.metric.ModelledDisk;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.CellMethod;
 import org.rumbench.result.Phase;
-import org.rumbench.result.SpaceUse;
 import org.rumbench.result.SteadyWindow;
 import org.rumbench.result.VariantCells;
 
@@ -23,7 +22,8 @@ public enum MethodPart {
   FORCED_FLUSHES("workload.forcedFlushes", "only one was counted with forced flushes"),
   WINDOW("counted window", "only one had an amplification phase"),
   AGE("uncounted overwrites", "the stores were aged differently"),
-  PEAK_WINDOW("peak space", "only one peak includes the timed phases"),
+  PEAK_WINDOW("peak of the counted window", "only one peak includes the timed phases"),
+  REPLICA_PEAK("peak of a replica", "only one peak is that of a replica"),
   LOAD_PAUSES("pauses in the load", "only one load paused for compaction"),
   SETTLING("timed settling of the load", "only one load includes its settling"),
   /// Older scale models shrank it.
@@ -79,10 +79,11 @@ public enum MethodPart {
       case AGE -> method.map(each -> each.ageingOverwrites() + each.preconditioningOverwrites())
           .or(() -> cell.steadyWindow().map(SteadyWindow::agedOverwrites))
           .map(Math::round);
-      case PEAK_WINDOW -> Optional.ofNullable(cell.space()).map(MethodPart::peakOf);
+      case PEAK_WINDOW -> Optional.ofNullable(cell.space()).map(space -> space.countedPeakBytes() != null);
+      case REPLICA_PEAK -> Optional.ofNullable(cell.space()).map(space -> space.replicaPeak() != null);
       case LOAD_PAUSES -> Optional.of(method.map(CellMethod::hasLoadPauses).orElse(false));
       case SETTLING -> cell.phase(Phase.LOAD).map(load -> load.settleSeconds() != null);
-      case REQUEST_BURST -> ModelledDisk.burstMillis(cell).map(millis -> Units.number(millis) + " ms");
+      case REQUEST_BURST -> SimulatedDisks.burstMillis(cell).map(millis -> Units.number(millis) + " ms");
       case JIT_WARM_UP -> Optional.of(cell.phase(Phase.JIT_WARM_UP).isPresent() ? "on" : "off")
           .filter(_ -> !cell.isSimulated());
       case PRIORITY -> cell.phases().stream().filter(phase -> !phase.isClosedLoop() && !cell.isSimulated())
@@ -90,19 +91,14 @@ public enum MethodPart {
     };
   }
 
-  private static String peakOf(SpaceUse space) {
-    if (space.replicaPeak() != null) {
-      return "of a replica";
-    }
-    return space.countedPeakBytes() == null ? "of all nodes and phases" : "of all nodes";
-  }
-
-  /// `cell` shows which phases are closed loops. Timed phases follow the counted writes, which age any store.
+  /// `cell` shows which phases are closed loops. Timed phases follow the counted writes, which age any store unless
+  /// the workload hardly writes.
   public boolean affects(Metric metric, Cell cell) {
     return switch (this) {
       case PREPARED_START, FORCED_FLUSHES -> true;
-      case WINDOW, AGE -> !metric.isTimed() && Metric.core().contains(metric);
-      case PEAK_WINDOW -> metric.family() == MetricFamily.PEAK_SPACE;
+      case WINDOW -> !metric.isTimed() && Metric.core().contains(metric);
+      case AGE -> WINDOW.affects(metric, cell) || (metric.isTimed() && AgedStore.hardlyWritesInRun(cell));
+      case PEAK_WINDOW, REPLICA_PEAK -> metric.family() == MetricFamily.PEAK_SPACE;
       case LOAD_PAUSES -> metric.family() == MetricFamily.LOAD_WRITE || metric.family() == MetricFamily.LOAD_THROUGHPUT;
       // An older simulation also waited for the limit on deletions whenever it settled.
       case SETTLING -> metric.family() == MetricFamily.LOAD_THROUGHPUT || (cell.isSimulated()
@@ -127,7 +123,7 @@ public enum MethodPart {
       case WINDOW, PEAK_WINDOW -> setsWindow;
       case AGE -> setsWindow || key.matches("workload\\.(ageing|fitWarmUp|preconditioning|forcedFlushes|prepared)");
       case REQUEST_BURST -> key.equals("device.burstMillis");
-      case PREPARED_START, FORCED_FLUSHES, LOAD_PAUSES, SETTLING, JIT_WARM_UP, PRIORITY -> false;
+      case PREPARED_START, FORCED_FLUSHES, REPLICA_PEAK, LOAD_PAUSES, SETTLING, JIT_WARM_UP, PRIORITY -> false;
     };
   }
 }

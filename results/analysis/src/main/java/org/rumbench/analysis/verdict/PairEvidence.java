@@ -12,10 +12,10 @@ import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
-import org.rumbench.analysis.metric.ModelledDisk;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.RateBounds;
 import org.rumbench.analysis.metric.SharedDrift;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.statistics.RatioInterval;
 import org.rumbench.analysis.statistics.SamplePair;
@@ -62,7 +62,7 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
 
   /// Such a tail is that of the modelled network and CPU, which are the same for all designs.
   private boolean hasTailOfFastDisk(CellSummary summary) {
-    return isTail() && ModelledDisk.isTooFast(summary.shown(), OfferedRate.phaseOf(metric));
+    return isTail() && SimulatedDisks.isTooFast(summary.shown(), OfferedRate.phaseOf(metric));
   }
 
   private boolean isTail() {

@@ -16,7 +16,6 @@ import org.rumbench.analysis.metric.SharedDrift;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.result.Cell;
-import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.PairedError;
 import org.rumbench.result.PairedFigure;
@@ -135,10 +134,9 @@ public record PairedRatio(
         .filter(_ -> lacksEvents(metric, summary)));
   }
 
-  /// Whether a value is that of the simulated client, and says nothing about the design.
+  /// Whether a repeat [is at the ceiling][Repeats#isAtCeiling] of the simulated client.
   public static boolean isAtCeiling(Metric metric, CellSummary summary) {
-    return summary.cells().stream().flatMap(cell -> Warnings.marks(cell, metric))
-        .anyMatch(mark -> mark.cause() == MarkCause.IDLE_STORE);
+    return summary.cells().stream().anyMatch(cell -> Repeats.isAtCeiling(cell, metric));
   }
 
   /// Whether the metric is a p99.9, and the design's record cannot tell how many compactions that rests on.

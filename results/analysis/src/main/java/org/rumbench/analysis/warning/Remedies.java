@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
-import org.rumbench.analysis.metric.ModelledDisk;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.PointSettingTexts;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.verdict.PairEvidence;
 import org.rumbench.analysis.verdict.PairVerdict;
@@ -44,7 +44,7 @@ public record Remedies(RunRecord run) {
       case NOT_STEADY, TOO_SHORT, COLD_JVM -> mark.cause() == MarkCause.BACKLOG ? Remedy.NONE : longer(cell, phase);
       case UNSETTLED -> settle(mark, cell);
       case OVER_BUDGET -> moreMemory(cell);
-      case HARNESS_LIMIT -> cell.isSimulated() && ModelledDisk.isIn(cell) ? measured() : Remedy.NONE;
+      case HARNESS_LIMIT -> cell.isSimulated() && SimulatedDisks.isIn(cell) ? measured() : Remedy.NONE;
       case LOCKSTEP -> Remedy.set("workload.prepared", "off");
       case NOT_DURABLE -> Remedy.set("data.dir", ".");
       case MISSED_WRITES -> cell.hasMark(MarkKind.OVERLOADED) ? lowerRate(phase) : Remedy.NONE;
@@ -56,7 +56,8 @@ public record Remedies(RunRecord run) {
   Remedy measured() {
     boolean needsModel = setting("flash.capacityMiB") > 0
         || PointSettingTexts.of(run, "ladder.fitDevice").anyMatch("true"::equals)
-        || isVaried("device") || isVaried("target");
+        || isVaried("device") || isVaried("target")
+        || run.experiment().sweepKeys().stream().anyMatch(key -> key.matches("(device|cpu|link)\\..*"));
     return needsModel ? Remedy.OTHER_MEASURED : Remedy.MEASURED;
   }
 

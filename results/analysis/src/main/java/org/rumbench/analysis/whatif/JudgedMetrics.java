@@ -8,7 +8,7 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
-import org.rumbench.analysis.metric.ModelledDisk;
+import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.result.Direction;
 import org.rumbench.result.RunRecord;
@@ -37,14 +37,14 @@ record JudgedMetrics(List<Metric> headlines, List<Metric> gains, List<Metric> al
         .flatMap(key -> MetricCatalogue.find(catalogue, key).stream()).toList();
     List<Metric> requested = MetricCatalogue.requested(run);
     boolean hasBudget = MetricCatalogue.find(catalogue, "memory.budget").flatMap(base::estimate).isPresent();
-    List<Metric> headlines = Stream.concat(ModelledDisk.shown(run, named).stream(), Headlines.of(run).stream())
+    List<Metric> headlines = Stream.concat(SimulatedDisks.shown(run, named).stream(), Headlines.of(run).stream())
         .filter(metric -> metric.spec().direction() != Direction.NONE)
         .filter(metric -> run.experiment().showsTimings() || !metric.isTimed())
         .filter(metric -> !metric.equals(Metric.MEMORY_PER_KEY) || Placing.isRanked(metric, base))
         .filter(metric -> !hasBudget || !isMemory(metric) || named.contains(metric) || requested.contains(metric))
         .distinct().toList();
-    List<Metric> gains =
-        with(headlines, ModelledDisk.shown(run, MAIN_COSTS).stream().filter(metric -> !hasBudget || !isMemory(metric)));
+    List<Metric> costs = SimulatedDisks.shown(run, MAIN_COSTS);
+    List<Metric> gains = with(headlines, costs.stream().filter(metric -> !hasBudget || !isMemory(metric)));
     // Lost writes and the like; a variant over its budget is set apart already.
     Stream<Metric> failures =
         catalogue.stream().filter(metric -> metric.spec().direction() == Direction.ZERO && !isMemory(metric));

@@ -13,9 +13,9 @@ import org.rumbench.result.RunRecord;
 
 /// What a cell recorded of its modelled disks. Where they were simulated, their reads replace the file reads in an
 /// answer: a read of a log's unwritten tail costs as little as a hit in a memtable.
-public final class ModelledDisk {
+public final class SimulatedDisks {
   /// Follows the name of a phase in the observation that the simulated CPU was busier than every disk.
-  public static final String TOO_FAST = "isCpuBusier";
+  public static final String TOO_FAST = "isTooFast";
 
   private static final String STUDY = "device";
   private static final Map<Metric, Metric> BY_FILE_METRIC = Map.of(
@@ -24,7 +24,7 @@ public final class ModelledDisk {
       Metric.REQUEST_FILE_READS, Metric.REQUEST_DISK_READS,
       Metric.CLUSTER_FILE_READS, Metric.CLUSTER_DISK_READS);
 
-  private ModelledDisk() {}
+  private SimulatedDisks() {}
 
   /// The disk reads in place of the file reads, if every cell that has the latter has both.
   public static Metric shown(RunRecord run, Metric metric) {
