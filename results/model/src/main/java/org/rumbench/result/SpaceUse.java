@@ -40,12 +40,12 @@ public record SpaceUse(
         Objects.requireNonNullElse(liveAtPeakBytes, endLiveBytes));
   }
 
-  /// The peak of the fullest node, over an equal share of those live bytes.
+  /// The highest peak of any node, over its share of those live bytes.
   public @Nullable Double peakOfReplica(long endLiveBytes) {
     return replicaPeak == null
         ? peakOfSum(endLiveBytes)
-        : Ratio.of(replicaPeak.allocatedBytes() * replicaPeak.nodes(),
-            Objects.requireNonNullElse(replicaPeak.liveBytes(), endLiveBytes));
+        : Ratio.of((double) replicaPeak.allocatedBytes(),
+            replicaPeak.shareRatio() * (double) Objects.requireNonNullElse(replicaPeak.liveBytes(), endLiveBytes));
   }
 
   /// Returns the space used by a cell according to its timeline rows; other rows are passed over.

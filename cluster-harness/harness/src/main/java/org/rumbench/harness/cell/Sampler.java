@@ -76,7 +76,8 @@ final class Sampler implements AutoCloseable {
   private long lastPeriod;
   private @Nullable SpaceMeter meter;
   private boolean isMeanOfPauses;
-  private SpacePeaks peaks = new SpacePeaks(false);
+  private SpacePeaks peaks = new SpacePeaks(false, List.of());
+  private List<NodeSample> inserted = List.of();
   private volatile boolean isSpaceDue;
 
   /// Starts with no phase; `startNanos` is when the cell began.
@@ -115,10 +116,15 @@ final class Sampler implements AutoCloseable {
     return last;
   }
 
+  /// The load's inserts have reached all their replicas.
+  synchronized void onInserted() {
+    inserted = samplePeaks();
+  }
+
   /// Starts to average the space. The driver's operations must go to the result. With `isInPauses`, the mean has only
   /// the samples of [#sampleSpace], of which the first must follow at once; else it starts with the latest look.
   synchronized OperationObserver openSpace(LiveBytes liveBytes, int copies, boolean isInPauses, boolean isGrowing) {
-    peaks = new SpacePeaks(isGrowing);
+    peaks = new SpacePeaks(isGrowing, inserted);
     isMeanOfPauses = isInPauses;
     meter = new SpaceMeter(liveBytes, copies, () -> {
       isSpaceDue = true;

@@ -20,6 +20,7 @@ import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.verdict.GoalRow;
 import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.verdict.PairVerdict;
+import org.rumbench.analysis.warning.Remedy;
 import org.rumbench.analysis.warning.Warning;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
@@ -86,6 +87,9 @@ class ClientCeilingTest {
     ExperimentFile other = ExperimentFile.find(next.experiment(), Path.of("../../workloads/experiments"));
 
     assertThat(next.command()).startsWith("./rumbench run latency-over-load ").doesNotContain("device");
+    assertThat(next.settings()).containsEntry("workload.records", "8000").containsEntry("memory.budgetMiB", "4");
+    assertThat(Remedy.MEASURED.addedTo("run --set target=simulated --device nvme"))
+        .isEqualTo("run --set device=none --set target=embedded");
     assertThat(ExperimentPlan.of(other, next.settings(), Engines.all()).cells()).isNotEmpty();
   }
 

@@ -9,9 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.compare.RunComparison;
-import org.rumbench.result.ReplicaPeak;
 import org.rumbench.result.RunRecord;
-import org.rumbench.result.SpaceUse;
 
 /// Peak space is what one disk must hold while compaction keeps up.
 @Tag("deep")
@@ -46,12 +44,13 @@ class ReplicaPeakTest {
     assertThat(RunComparison.of(older, three, false, Set.of("workload.overwrites")).isOfOneExperiment()).isFalse();
   }
 
+  /// Three racks put every record on the one node of the last, and half of them on each other node.
   @Test
-  void aNodeThatJoinsDoesNotShrinkTheShareOfTheOthers() throws Exception {
+  void aNodeThatHoldsMoreRecordsHasNoHigherPeakForThat() throws Exception {
     RunRecord run = new SmallRuns(directory).run(STAGGERED + "membership: [{kind: join, at: 1}]",
-        "workload.overwrites=0 run.seconds=4 run.rate=1000");
+        "cluster.nodes=5 topology.racks=3 workload.preconditioning=0 workload.overwrites=0 run.seconds=4 run.rate=1");
 
-    assertThat(run.cells().getFirst().space()).extracting(SpaceUse::replicaPeak).extracting(ReplicaPeak::nodes)
-        .isEqualTo(3);
+    assertThat(SmallRuns.value(run, "size-tiered", "engine-space-peak"))
+        .isLessThan(1.3 * SmallRuns.value(run, "size-tiered", "cluster-space-peak") / 3);
   }
 }

@@ -20,6 +20,7 @@ import org.rumbench.analysis.warning.Remedies;
 import org.rumbench.analysis.warning.Remedy;
 import org.rumbench.analysis.warning.RunWarnings;
 import org.rumbench.analysis.warning.Warning;
+import org.rumbench.result.Cell;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.VariantCells;
@@ -81,13 +82,18 @@ public record NextStep(String purpose, String command, String experiment, Map<St
     return adding(run, purpose, merged);
   }
 
-  /// With the designs of a run, and what was set of its workload, cluster and engines.
+  /// With the designs, records and memory of a run, and what was set of its workload, cluster and engines.
   private static NextStep toMeasuredTails(RunRecord run) {
     Map<String, String> settings = TailCommand.conditions(run.provenance().configuration());
     settings.keySet().retainAll(Objects.requireNonNullElse(run.provenance().explicitKeys(), List.of()));
     settings.entrySet().removeIf(each -> each.getKey().matches("(device|ladder|cpu|link)(\\..*)?")
         || each.getValue().contains(SetupDifference.REDACTED) || each.getValue().contains(Provenance.BETWEEN_VALUES));
     settings.putAll(TailStep.ofDesigns(run).settings());
+    Cell first = run.cells().getFirst();
+    settings.put("workload.records", Long.toString(first.workload().records()));
+    settings.put("memory.budgetMiB",
+        run.provenance().configurationAt(first.sweep()).getOrDefault("memory.budgetMiB", "0"));
+    settings.put("storage", "direct-reads");
     String options = settings.entrySet().stream()
         .map(each -> " --set " + ShellWords.quoted(each.getKey() + "=" + each.getValue()))
         .collect(Collectors.joining());

@@ -121,7 +121,7 @@ public record PairedRatio(
         && summary.warnings(metric).contains(MarkKind.HARNESS_LIMIT)) {
       return Optional.of("saturated the CPU before the disk");
     }
-    if (isAtCeiling(metric, summary)) {
+    if (summary.cells().stream().anyMatch(cell -> Repeats.isAtCeiling(cell, metric))) {
       return Optional.of("reached the ceiling of the simulated client");
     }
     if (summary.warnings(metric).contains(MarkKind.LOCKSTEP)) {
@@ -132,11 +132,6 @@ public record PairedRatio(
     }
     return tooFew(metric, summary).or(() -> Optional.of("kept no events from which to count its largest compactions")
         .filter(_ -> lacksEvents(metric, summary)));
-  }
-
-  /// Whether a repeat [is at the ceiling][Repeats#isAtCeiling] of the simulated client.
-  public static boolean isAtCeiling(Metric metric, CellSummary summary) {
-    return summary.cells().stream().anyMatch(cell -> Repeats.isAtCeiling(cell, metric));
   }
 
   /// Whether the metric is a p99.9, and the design's record cannot tell how many compactions that rests on.

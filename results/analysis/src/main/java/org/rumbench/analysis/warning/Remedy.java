@@ -71,7 +71,7 @@ public record Remedy(SortedMap<String, String> settings, String advice) {
         kept = kept.replaceFirst(" --" + OPTION_NAMES.get(key) + " ('[^']*'|\\S+)", "");
       }
     }
-    return kept + options();
+    return (equals(MEASURED) ? kept.replaceAll(" --set (target|device)=\\S+", "") : kept) + options();
   }
 
   /// In words, such as `add --seconds 40`; empty for [#NONE].

@@ -194,7 +194,8 @@ public final class RunWarnings {
       return Optional.of(new Warning(Group.NO_EVENTS, RAREST_STALLS, Remedy.NONE, detail));
     }
     if (pair.obstacle() == Obstacle.DISTURBED || pair.warnings().stream().anyMatch(BARRING::contains)
-        || pair.lacksMetric() || pair.obstacle() == Obstacle.UNEQUAL_PARTS || isAtCeiling(pair)) {
+        || pair.lacksMetric() || pair.obstacle() == Obstacle.UNEQUAL_PARTS
+        || (pair.obstacle() == Obstacle.UNEQUAL_TERMS && pair.warnings().contains(MarkKind.HARNESS_LIMIT))) {
       return Optional.empty();
     }
     Remedy remedy = switch (pair.obstacle()) {
@@ -204,11 +205,6 @@ public final class RunWarnings {
     };
     String subject = pair.obstacle() == Obstacle.FEW_COMPACTIONS ? "some tails" : noun;
     return Optional.of(new Warning(Group.NOT_COMPARABLE, subject + ", since " + obstacle, remedy, detail));
-  }
-
-  /// The warning of the limit already gives the reason.
-  private static boolean isAtCeiling(PairVerdict pair) {
-    return Stream.of(pair.subject(), pair.reference()).anyMatch(each -> PairedRatio.isAtCeiling(pair.metric(), each));
   }
 
   private static String topic(Metric metric) {
