@@ -152,7 +152,7 @@ public record ExperimentFile(
     Stream<String> ofGoals = goals.stream()
         .filter(goal -> goal.point() == null || point.equals(goal.point()) || point.equals(goal.againstPoint()))
         .map(goal -> MetricCatalogue.ofGoal(goal).key());
-    Stream<String> ofAnswer = Stream.ofNullable(answer).flatMap(each -> each.metrics().stream());
+    Stream<String> ofAnswer = answer == null ? Stream.empty() : answer.metrics().stream();
     return Stream.of(ofAnswer, figures.stream(), ofGoals).flatMap(keys -> keys)
         .anyMatch(List.of(Metric.ENGINE_WRITE_LOAD.key(), Metric.LOAD_THROUGHPUT.key())::contains);
   }

@@ -153,7 +153,7 @@ public final class MethodKeys {
     } else if (mix.netInserts(spec.queue().deleteBatch()) > 0) {
       fitted.put(OVERWRITES.name(), Double.toString(AgedStore.COUNTED_GROWTH));
     }
-    return fitted;
+    return Map.copyOf(fitted);
   }
 
   private static boolean gainsFromLength(Configuration settings) {
