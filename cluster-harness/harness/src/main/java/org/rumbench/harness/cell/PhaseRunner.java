@@ -117,7 +117,8 @@ record PhaseRunner(
   Optional<Mark> limitOfLoop(SimulatedLimits limits, String phase) {
     return order.script().chosenLoops().contains(phase)
         ? limits.mark(phase)
-        : limits.markOfDefaultLoop(phase, order.settings().longOf(phase + PhasePlan.IN_FLIGHT));
+        : limits.markOfDefaultLoop(phase, order.settings().longOf(phase + PhasePlan.IN_FLIGHT),
+            phase.equals(Phase.LOAD) && order.script().pausesLoad());
   }
 
   /// Reports a finished phase, and writes the cell so far in case this process is killed.

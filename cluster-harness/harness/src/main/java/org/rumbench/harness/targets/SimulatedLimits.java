@@ -70,8 +70,9 @@ public final class SimulatedLimits {
   }
 
   /// The same for a closed loop whose `inFlight` nobody chose. If no disk was busy and no engine held it up, its
-  /// throughput is the ceiling of the harness, which is the same for every design.
-  public Optional<Mark> markOfDefaultLoop(String phase, long inFlight) {
+  /// throughput is the ceiling of the harness, which is the same for every design. More requests cannot help a loop
+  /// that `isPaused`, since each pause drains them.
+  public Optional<Mark> markOfDefaultLoop(String phase, long inFlight, boolean isPaused) {
     double waitingShare = (double) (target.compactionWaitNanos() - waitAtStartNanos) / elapsedNanos();
     if (diskShare() >= MIN_DISK_SHARE || share(stallsAtStartNanos, stallNanos()) >= MIN_STALLED_SHARE
         || waitingShare >= MIN_WAITING_SHARE) {
@@ -80,12 +81,13 @@ public final class SimulatedLimits {
     Optional<String> saturation = linkReason().or(this::cpuReason);
     boolean hasRoom = saturation.isEmpty() && !isCpuBusierThanDisks();
     String key = phase + PhasePlan.IN_FLIGHT;
+    String advice = isPaused ? "load more records" : "raise " + key;
     String reason = saturation.orElseGet(() -> String.format(Locale.ROOT,
         "%d requests in flight cap the throughput%s; %s", inFlight,
         disksAtStartNanos.isEmpty() ? "" : ", with no disk over " + (int) Math.ceil(100 * diskShare()) + " % busy",
-        hasRoom ? "raise " + key : "more would saturate the simulated CPU, so use the real clock"));
+        hasRoom ? advice : "more would saturate the simulated CPU, so use the real clock"));
     Mark mark = new Mark(MarkKind.HARNESS_LIMIT, MarkCause.IDLE_STORE, "phase " + phase + ": " + reason).inPhase(phase);
-    return Optional.of(hasRoom ? mark.withRemedy(key, DEEPER * inFlight) : mark);
+    return Optional.of(hasRoom && !isPaused ? mark.withRemedy(key, DEEPER * inFlight) : mark);
   }
 
   /// Whether a higher load would saturate the modelled CPU before any disk.

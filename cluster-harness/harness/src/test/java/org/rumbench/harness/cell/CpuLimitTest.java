@@ -47,7 +47,7 @@ class CpuLimitTest {
   @Test
   void theLoadIsMarkedUnlessItWaitsForTheDisk() throws IOException {
     Cell buffered = TestCells.runLast(directory, EXPERIMENT, "device=nvme");
-    Cell synced = TestCells.runLast(directory, EXPERIMENT, "device=cloud durability=synced");
+    Cell synced = TestCells.runLast(directory, EXPERIMENT, "device=cloud durability=synced load.inFlight=64");
 
     assertThat(Warnings.on(buffered, Metric.LOAD_THROUGHPUT)).contains(MarkKind.HARNESS_LIMIT);
     assertThat(Warnings.on(buffered, Metric.ENGINE_WRITE)).doesNotContain(MarkKind.HARNESS_LIMIT);

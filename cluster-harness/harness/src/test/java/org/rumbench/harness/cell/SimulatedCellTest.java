@@ -90,7 +90,8 @@ class SimulatedCellTest {
     double pauseSeconds = phase(result, "run").beginSeconds() - max.beginSeconds() - max.durationSeconds();
 
     assertThat(max.settleSeconds()).isPositive().isCloseTo(pauseSeconds, within(1e-6));
-    assertThat(result.cell().phases()).filteredOn(phase -> phase.settleSeconds() != null).containsExactly(max);
+    assertThat(result.cell().phases()).filteredOn(phase -> phase.settleSeconds() != null)
+        .containsExactly(phase(result, "load"), max);
     assertThat(Metric.DRAINED_THROUGHPUT.of(result.cell()).orElseThrow()).isLessThan(max.achievedOperationsPerSecond());
   }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,11 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.analysis.compare.FigureChange;
+import org.rumbench.analysis.compare.RunComparison;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.result.CellMethod;
 import org.rumbench.result.GoldenRun;
 import org.rumbench.result.PointValues;
 import org.rumbench.result.RunArchive;
+import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoreRole;
 
@@ -99,6 +104,27 @@ class GoldenRunCommandsTest {
     assertThat(RunStore.load(run).record().cells()).map(cell -> cell.workload().method()).hasSize(12)
         .doesNotContainNull()
         .startsWith(new CellMethod(StoreRole.OWN, 0, 0, 1.020006661317427, false, 0, false, List.of(), null, null));
+  }
+
+  /// Both are WiscKey under YCSB E. The first has the peak of the nodes' sum, and a scaled burst of requests.
+  @Test
+  @Tag("deep")
+  void aScaleModelKeepsItsValuesAndIsNotJudgedByLaterRules(@TempDir Path directory) throws IOException {
+    List<RunRecord> runs = new ArrayList<>();
+    for (String version : List.of("v1", "v2")) {
+      Path archive = Path.of("src/test/resources/golden/packed-scale-model-" + version + ".zip");
+      Path run = RunArchive.unpack(archive, Files.createDirectory(directory.resolve(version)));
+      assertSucceeds("verify", run);
+      runs.add(RunStore.load(run).record());
+    }
+
+    assertThat(runs).map(run -> Math.round(1000 * Metric.ENGINE_SPACE_PEAK.of(run.cells().getFirst()).orElseThrow()))
+        .containsExactly(1530L, 1550L);
+    assertThat(runs).map(run -> Metric.SCAN_DISK_READS.of(run.cells().getFirst()).isPresent())
+        .containsExactly(false, true);
+    assertThat(RunComparison.of(runs.getFirst(), runs.getLast()).changes())
+        .filteredOn(change -> change.note().contains("methods differ")).map(FigureChange::metric)
+        .contains(Metric.ENGINE_SPACE_PEAK, Metric.READ_P99).doesNotContain(Metric.ENGINE_WRITE);
   }
 
   @Test

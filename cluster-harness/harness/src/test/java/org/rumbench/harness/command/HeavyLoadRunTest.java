@@ -35,7 +35,8 @@ class HeavyLoadRunTest {
   @ValueSource(strings = {"--value-bytes 8000 --threads 256", "--value-bytes 100000 --threads 128"})
   void largeScansEndWithATable(String options) throws IOException {
     Cell cell = run(EXPERIMENTS + "quickstart.yaml --workload e --data 10MB --engines leveled --nodes 1 " + options,
-        "floor=false", "jvm.jitWarmUpSeconds=0", "max.seconds=1", "run.seconds=1", "cluster.timeoutMillis=120000");
+        "floor=false", "jvm.jitWarmUpSeconds=0", "max.seconds=1", "run.seconds=1", "cluster.timeoutMillis=120000",
+        "workload.ageing=0");
 
     assertThat(cell.phase(Phase.MAX).orElseThrow().okOperations()).isGreaterThanOrEqualTo(128);
   }

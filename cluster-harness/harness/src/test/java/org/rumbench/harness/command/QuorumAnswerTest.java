@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.text.Units;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.Studies;
@@ -73,9 +74,10 @@ class QuorumAnswerTest {
     double ofOne = values(run, Metric.FILE_READS).getFirst();
     assertThat(ofOne).isCloseTo(1, withinPercentage(2));
     assertValues(run, Metric.CLUSTER_FILE_READS, 1, 2, 3);
-    assertThat(answer(run).sentences().getFirst())
-        .matches("Going from read-quorum 1 to 3 raises cluster read amplification from 1\\*? to 3\\*? file reads per "
-            + "client get\\.");
+    List<Double> ofDisks = values(run, Metric.CLUSTER_DISK_READS);
+    assertThat(answer(run).sentences().getFirst().replace("*", ""))
+        .isEqualTo("Going from read-quorum 1 to 3 raises cluster disk reads from %s to %s per client get.",
+            Units.number(ofDisks.getFirst()), Units.number(ofDisks.getLast()));
   }
 
   /// Each node holds more with more replicas, which lowers its own space amplification.

@@ -138,7 +138,7 @@ class ScanAnswerTest {
     Set<String> varied = Set.of("engine.leveled.scanReadAheadBytes");
 
     assertThat(RunComparison.of(base.record(), candidate.record(), false, varied).changes())
-        .filteredOn(change -> change.metric().equals(Metric.SCAN_FILE_READS))
+        .filteredOn(change -> change.metric().equals(Metric.SCAN_DISK_READS))
         .singleElement().satisfies(change -> {
           assertThat(change.ratio()).isGreaterThan(1.3);
           assertThat(change.verdict()).as(change.note()).isEqualTo(FigureChange.Verdict.REGRESSION);

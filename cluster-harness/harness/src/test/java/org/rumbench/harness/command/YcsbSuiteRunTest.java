@@ -34,7 +34,7 @@ class YcsbSuiteRunTest {
     Path run = directory.resolve("run");
     command("run", "../../workloads/experiments/ycsb-suite.yaml", "--out", run.toString(),
         "--set=engines=leveled,bitcask", "--set=points=load,a,c", "--set=workload.records=2000",
-        "--set=memory.budgetMiB=1", "--set=max.seconds=1", "--set=run.seconds=3");
+        "--set=memory.budgetMiB=1", "--set=max.seconds=1", "--set=run.seconds=3", "--set=load.inFlight=64");
     command("verify", run.toString());
     command("report", run.toString(), "--figures", directory.resolve("figures").toString());
 

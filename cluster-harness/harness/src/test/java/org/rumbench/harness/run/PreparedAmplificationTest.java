@@ -77,7 +77,7 @@ class PreparedAmplificationTest {
   @ParameterizedTest
   @CsvSource({
     FEED + " workload.overwrites=1,leveled,2.05,1.02",
-    "workload.spec=d,bitcask,1.07,1.07",
+    "workload.spec=d,bitcask,1.07,1.44",
     "requestdistribution=sequential,bitcask,2.19,1.24"})
   void otherWritesHaveTheirOwnAmplification(String workload, String design, double writes, double space)
       throws Exception {

@@ -38,6 +38,7 @@ import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.Studies;
@@ -211,7 +212,8 @@ class TailLatencyTest {
         + "device.latencyMicros=5000 ladder.steps=common gauge.seconds=2 run.seconds=2 workload.preconditioning=0");
 
     assertThat(answer(run).table().rows().getFirst().label()).isEqualTo("stalls");
-    assertThat(run.record().cells().getFirst().hasMark(MarkKind.HARNESS_LIMIT)).isFalse();
+    assertThat(run.record().cells().getFirst().marks()).filteredOn(mark -> !Phase.LOAD.equals(mark.phase()))
+        .noneMatch(mark -> mark.kind() == MarkKind.HARNESS_LIMIT);
   }
 
   @ParameterizedTest

@@ -31,6 +31,9 @@ public record Remedies(RunRecord run) {
   private static final int MIN_REPLACE_SECONDS = 600;
   private static final String PHASE_OVERWRITES = "workload.phaseOverwrites";
 
+  /// These are set up for the modelled disk.
+  private static final Set<String> STUDIES_OF_MODELS = Set.of("flash", "ladder");
+
   /// For a mark of `cell` that affects `metric`.
   Remedy of(Mark mark, Cell cell, Metric metric) {
     Optional<Remedy> stored = stored(mark);
@@ -54,8 +57,8 @@ public record Remedies(RunRecord run) {
 
   /// For what a model of the disk cannot judge.
   Remedy measured() {
-    boolean needsModel = setting("flash.capacityMiB") > 0
-        || PointSettingTexts.of(run, "ladder.fitDevice").anyMatch("true"::equals)
+    boolean needsModel = run.cells().stream().flatMap(cell -> cell.studyResults().keySet().stream())
+        .anyMatch(STUDIES_OF_MODELS::contains)
         || isVaried("device") || isVaried("target")
         || run.experiment().sweepKeys().stream().anyMatch(key -> key.matches("(device|cpu|link)\\..*"));
     return needsModel ? Remedy.OTHER_MEASURED : Remedy.MEASURED;

@@ -51,7 +51,8 @@ final class CellSummaryTest {
         Metric.REPLICA_READ_P50, Metric.REPLICA_READ_P99, Metric.REPLICA_READ_P999, Metric.REPLICA_WRITE_P50,
         Metric.REPLICA_WRITE_P99, Metric.REPLICA_WRITE_P999, Metric.REPLICA_SCAN_P50, Metric.REPLICA_SCAN_P99,
         Metric.REPLICA_SCAN_P999, Metric.DRAINED_THROUGHPUT, Metric.SCAN_FILE_READS, Metric.SCAN_FILE_BYTES,
-        Metric.READ_P95, Metric.WRITE_P95, Metric.JIT_CPU, Metric.WRITE_SERVICE_P999, Metric.CLUSTER_SPACE_MEAN);
+        Metric.READ_P95, Metric.WRITE_P95, Metric.JIT_CPU, Metric.WRITE_SERVICE_P999, Metric.CLUSTER_SPACE_MEAN,
+        Metric.DISK_READS, Metric.SCAN_DISK_READS, Metric.REQUEST_DISK_READS, Metric.CLUSTER_DISK_READS);
   }
 
   /// Goal: what was cut short is no sample. Method: marks on repeats of one design, by repeat.

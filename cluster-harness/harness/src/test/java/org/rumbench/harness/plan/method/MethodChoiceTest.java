@@ -69,7 +69,7 @@ class MethodChoiceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"c,3", "d,0", "e,0"})
+  @CsvSource({"c,3", "d,3", "e,3"})
   void theQuickstartPreparesAWorkloadAsARunWithoutAnExperimentDoes(String spec, double ageing) {
     CellScript script = first(plan("quickstart", spec));
 

@@ -64,7 +64,7 @@ class SuitePlanTest {
   @CsvSource({"workload.seed, 1, 23", "workload.dataBytes, 128MB, 128", "workload.dataBytes, 2GB, 1000",
       "device.burstMillis, 7, 7"})
   void theBurstFollowsTheDataUnlessItIsSet(String key, String value, double millis) {
-    assertThat(DeviceSettings.BURST.in(cellOf(Map.of(key, value)))).isEqualTo(millis);
+    assertThat(DeviceSettings.byteBurstMillis(cellOf(Map.of(key, value)))).isEqualTo(millis);
   }
 
   @Test
