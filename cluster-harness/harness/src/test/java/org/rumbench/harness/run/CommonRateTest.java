@@ -150,8 +150,9 @@ class CommonRateTest {
         .contains("this point has rate.base=").doesNotContain("--set");
   }
 
+  /// Nightly, because it measures several cells in real time. `QuickstartTurnsTest` has a real run at a common rate.
   @Test
-  @Tag("deep")
+  @Tag("nightly")
   void designsAndFloorRunAtTheRecordedRate() throws IOException, InterruptedException {
     ByteArrayOutputStream terminal = new ByteArrayOutputStream();
     Path out = directory.resolve("run");

@@ -28,7 +28,7 @@ final class ExternalScansTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @CsvSource({"engine, direct-reads", "embedded, channel"})
+  @CsvSource("engine, direct-reads")
   void rocksdbHasAValueAndSqliteAReason(String target, String storage) throws IOException, InterruptedException {
     Host.assumeIoCounters();
     Host.assume(storage.equals("channel") || DirectReads.temporaryParent().isPresent(), "direct I/O");
@@ -56,5 +56,13 @@ final class ExternalScansTest {
     assertThat(Metric.SCAN_FILE_READS.of(summaries.getLast().shown())).isEmpty();
     assertThat(MissingValue.reason(Metric.SCAN_FILE_READS, summaries.getLast())).isEqualTo(Absence.NOT_COUNTED);
     assertThat(run.view().finding()).contains("sqlite counted no such reads").doesNotContain("rocksdb");
+  }
+
+  /// Nightly, because it starts a cluster for each engine. The test above counts the same scans on one.
+  @ParameterizedTest
+  @CsvSource("embedded, channel")
+  @Tag("nightly")
+  void soHaveTheirClusters(String target, String storage) throws IOException, InterruptedException {
+    rocksdbHasAValueAndSqliteAReason(target, storage);
   }
 }
