@@ -51,6 +51,11 @@ record MachineLimits(long memoryMib, long maxOpenFiles) {
     String remedy = TraceSettings.isOn(settings)
         ? TraceSettings.SHRINK + ", or lower memory.budgetMiB or jvm.heapMiB"
         : "lower --data, workload.records, memory.budgetMiB or jvm.heapMiB";
+    if (settings.target().hasVirtualTime()) {
+      remedy = "a simulation keeps its files in the heap, so "
+          + (TraceSettings.isOn(settings) ? TraceSettings.SHRINK : "lower --data")
+          + ", or measure with --set target=embedded";
+    }
     UserException.require(memoryMib == 0 || neededMib <= USABLE_MEMORY * memoryMib, String.format(Locale.ROOT,
         "%s needs %,d MiB of memory, with a heap of %,d per JVM, but the machine has %,d, and a tenth must stay free; %s",
         cell.id(), neededMib, settings.longOf("jvm.heapMiB"), memoryMib, remedy));

@@ -71,6 +71,18 @@ final class MachineLimitsTest {
   }
 
   @Test
+  void aSimulationThatCannotHoldItsFilesIsRefusedWithRemediesThatWork() {
+    String[] large = {"target=simulated", "size.forecast=false", "engines=leveled", "workload.dataBytes=20GB"};
+    ExperimentPlan plan = plan(large);
+
+    assertThatThrownBy(() -> new MachineLimits(8 << 10, 65_536).check(plan))
+        .hasMessageContainingAll("lower --data", "--set target=embedded").hasMessageNotContaining("jvm.heapMiB");
+    String[] inSmallHeap = Stream.concat(Stream.of(large), Stream.of("jvm.heapMiB=2048")).toArray(String[]::new);
+    assertThatThrownBy(() -> plan(inSmallHeap))
+        .hasMessageContainingAll("the files are in the heap", "leave it out");
+  }
+
+  @Test
   void theHeapsOfNodeProcessesCount() {
     ExperimentPlan plan = plan("workload.records=1000", "engines=leveled", "size.forecast=false", "target=processes",
         "cluster.nodes=5");

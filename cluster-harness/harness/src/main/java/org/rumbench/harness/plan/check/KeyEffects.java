@@ -42,7 +42,7 @@ import org.rumbench.workload.RequestDistribution;
 /// cells would be labelled with one value and run with another: then the plan is refused.
 public final class KeyEffects {
   /// The plan says in other words what these replace.
-  private static final Set<Rule> ANNOUNCED = Set.of(Rule.OWN_DESIGN, Rule.REAL_CLOCK, Rule.UNTIMED);
+  private static final Set<Rule> ANNOUNCED = Set.of(Rule.OWN_DESIGN, Rule.REAL_CLOCK, Rule.UNTIMED, Rule.LOAD_ONLY);
 
   private KeyEffects() {}
 

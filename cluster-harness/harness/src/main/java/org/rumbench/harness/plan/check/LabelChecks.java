@@ -2,11 +2,14 @@ package org.rumbench.harness.plan.check;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.rumbench.analysis.text.ShellWords;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment;
@@ -65,10 +68,23 @@ public final class LabelChecks {
         Assignment given = replacement.given();
         String hint = experiment.points().stream()
             .filter(each -> given.text().equalsIgnoreCase(each.settings().get(given.key())))
-            .findFirst().map(each -> " (--set points=" + each.name() + " selects yours)").orElse("");
+            .min(Comparator.comparing(each -> each.phases().isEmpty()))
+            .map(each -> " (--set points=" + each.name() + " selects yours)").orElse("");
+        boolean isOtherWorkload = isOwn && value.key().equals(WorkloadSettings.SPEC) && !KeyEffects.isMix(given);
+        if (isOtherWorkload && point.configuration().target().hasVirtualTime()) {
+          throw new UserException(given.origin() + ": the points of this experiment are its own workloads" + hint
+              + "; to simulate others, give that option to ./rumbench run " + simulation(point));
+        }
         throw replacement.refusal("the point '" + label + "' stands for that value" + hint);
       }
     }
+  }
+
+  /// The options that give another experiment the simulated hardware of a point.
+  private static String simulation(PlannedPoint point) {
+    return fileTexts(point).entrySet().stream().filter(each -> each.getKey().matches("(device|cpu|link)(\\..*)?"))
+        .map(each -> " --set " + ShellWords.quoted(each.getKey() + "=" + each.getValue()))
+        .collect(Collectors.joining("", "--set target=simulated", ""));
   }
 
   /// Points that the file itself makes equal are meant to be, as a control.

@@ -60,6 +60,9 @@ public final class MethodKeys {
       "unless they are set, choose workload.ageing and workload.overwrites for a workload with under 10 % writes: "
           + "age its store, and let one that inserts add only half of the data; without timings, read directly only "
           + "for scans");
+  static final Key<Boolean> LOAD_ONLY = Key.bool("workload.loadOnly", false,
+      "no ageing, amplification phase or prepared store follows the load, whatever else is set; for a point with "
+          + "phases: []").with(Key.Trait.SWITCH);
   public static final Key<Long> JIT_SECONDS = Key.count("jvm.jitWarmUpSeconds", 0,
       "time limit of the phase jitWarmUp, which rehearses the measured phases until the JIT compiler is nearly "
           + "idle; 0: no such phase").atMost(86_400).with(Key.Trait.SWITCH);
@@ -88,7 +91,7 @@ public final class MethodKeys {
   public static final List<Key<?>> SETTINGS =
       List.of(OVERWRITES, PRECONDITIONING, SHARP, AUTO_OVERWRITES, FORCED_FLUSHES, JIT_SECONDS, PREPARED, FIT_WARM_UP,
           PhaseLength.OVERWRITES, PhaseLength.SAMPLES, COUNTED_IN_FLIGHT, COUNTED_OPERATIONS,
-          ReferenceBatch.SETTING);
+          ReferenceBatch.SETTING, LOAD_ONLY);
 
   private static final long SHARP_OVERWRITES = 12;
   /// About half a minute for each design, on two cores.
@@ -112,6 +115,12 @@ public final class MethodKeys {
     Map<String, String> derived = new TreeMap<>();
     if (hasExternalTarget) {
       derived.put(FORCED_FLUSHES.name(), "true");
+    }
+    if (LOAD_ONLY.in(settings)) {
+      point.derive(Rule.METHOD, derived);
+      point.replace(Rule.LOAD_ONLY,
+          Map.of(AGEING.name(), "0", PRECONDITIONING.name(), "0", OVERWRITES.name(), "0", PREPARED.name(), "off"));
+      return;
     }
     if (point.isSet(AGEING.name()) || OVERWRITES.in(point.stated()) < AgedStore.SETTLED_OVERWRITES) {
       derived.put(PRECONDITIONING.name(), "0");

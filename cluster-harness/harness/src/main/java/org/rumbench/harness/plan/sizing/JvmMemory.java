@@ -132,6 +132,7 @@ public final class JvmMemory {
     double indexBytes =
         INDEX_BYTES_PER_RECORD * Math.min(storedRecords(settings, records), storedBytes(settings, records) / 1_000);
     require(settings, records, HEAP, records * DRIVER_BYTES + (hasTree ? indexBytes : 0));
+    checkFilesInHeap(settings, records, designs);
     long clients = ClientThreadSettings.areOn(settings) ? ClientThreadSettings.COUNT.in(settings) : 0;
     UserException.require(clients * (CLIENT_BYTES + MIB) <= heapBytes(settings), String.format(Locale.ROOT,
         "%s is %,d, but the histograms of %,d client threads need more; leave it out, or use fewer threads",
@@ -139,6 +140,18 @@ public final class JvmMemory {
     if (designs.stream().anyMatch(design -> hasDirectory(design.name()))) {
       require(settings, records, DIRECT, directoryBytes(settings, records));
     }
+  }
+
+  /// The loaded records alone must fit, as far as they cannot be compressed.
+  private static void checkFilesInHeap(Configuration settings, double records, List<EngineFactory> designs) {
+    if (!hasFilesInHeap(settings)) {
+      return;
+    }
+    double incompressible = 1 - WorkloadSettings.workload(settings).reachedCompressibility();
+    double bytes = storedBytes(settings, records) * Math.min(incompressible, heapFraction(settings, designs));
+    UserException.require(bytes <= heapBytes(settings), String.format(Locale.ROOT,
+        "%s is %,d, but the files are in the heap and need over %,.0f MiB; leave it out, or %s", HEAP,
+        settings.longOf(HEAP), bytes / MIB, TraceSettings.isOn(settings) ? TraceSettings.SHRINK : "lower --data"));
   }
 
   private static void require(Configuration settings, double records, String key, double bytes) {
