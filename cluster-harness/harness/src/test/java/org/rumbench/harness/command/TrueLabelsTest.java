@@ -103,8 +103,8 @@ class TrueLabelsTest {
       value-size-sweep | workload.ycsb.fieldlength=200 points=4096          | '4 KiB values' stands for
       design-map       | workload.ycsb.fieldlength=200 points=1kb           | '1 KB values' stands for
       range-crossover  | workload.ycsb.fieldlength=200 points=random-256    | 'random-256' stands for
-      ycsb-suite       | workload.ycsb.readproportion=0.8 points=e          | 'YCSB E' stands for
-      ycsb-suite       | workload.spec=b points=a                           | 'YCSB A' stands for
+      ycsb-suite       | workload.ycsb.readproportion=0.8 points=e          | are its own workloads
+      ycsb-suite       | workload.spec=b points=a                           | are its own workloads
       read-cost        | memory.budgetMiB=4 points=gets-in-1-mib            | 'gets in 1 MiB of memory' stands for
       quorum-tail      | cluster.readQuorum=2 points=r1                     | 'R=1' stands for
       quorum-tail      | cluster.jitterPercent=10 points=r2,jitter          | r2 and jitter would then run the same
