@@ -101,7 +101,7 @@ class ResumeTest {
     assertEqualsWhole(directory.resolve("again"));
   }
 
-  /// Nightly, because it starts the run three times. `SideBySideTest` interrupts and resumes a run with prepared
+  /// Nightly, because it starts the run three times. `PreparedStoresTest` resumes a run with prepared
   /// stores, and the test above kills one.
   @Test
   @Tag("nightly")

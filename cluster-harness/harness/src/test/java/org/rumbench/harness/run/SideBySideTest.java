@@ -167,7 +167,7 @@ class SideBySideTest {
     assertThat(verified("run").cells()).singleElement().matches(Cell::isComplete);
   }
 
-  /// Nightly, because it runs prepared stores twice. `ResumeTest` resumes a real run.
+  /// Nightly, because it runs prepared stores twice. `PreparedStoresTest` resumes such a run.
   @Test
   @Tag("nightly")
   void anInterruptKeepsTheStoreThatWasAgedAheadAndTheResumeTimesItsCellsAlone() throws Exception {
@@ -195,7 +195,7 @@ class SideBySideTest {
         .contains("events over time of leveled").doesNotContainPattern("events over time of [^\"<]*Overwrites");
   }
 
-  /// Nightly, because it starts the run twice. The test above interrupts such a run, and `ResumeTest` kills one.
+  /// Nightly, because it starts the run twice. `ResumeTest` kills and resumes a run.
   @Test
   @Tag("nightly")
   void aKilledRunLeavesNoProcessAndNoDataAndCanBeResumed() throws Exception {
