@@ -29,9 +29,10 @@ public enum TableExport {
   private static final List<String> CSV_HEADER =
       List.of("table", "metric", "unit", "row", "point", "design", "value", "verdict", "warning", "conditions");
 
-  private record Captioned(String title, ValueTable table, String conditions) {
-    String caption() {
-      return table.legend(TableFigure.MARK) + " " + conditions;
+  /// In Markdown, the `setup` stands above the table.
+  private record Captioned(String title, ValueTable table, String setup, String conditions) {
+    String note() {
+      return (table.legend(TableFigure.MARK) + " " + conditions).strip();
     }
   }
 
@@ -39,11 +40,17 @@ public enum TableExport {
   public String of(StoredRun stored, List<StudyView> studies) {
     RunRecord run = VariantCells.defaults(stored.record());
     RunAnswer answer = WhatIf.answer(stored.record(), studies);
-    String conditions = new Subtitle(run).ofTable() + " " + conditions(stored.record(), answer);
+    String setup = new Subtitle(run).ofTable();
     List<Captioned> tables = new ArrayList<>();
-    tables.add(new Captioned(run.experiment().question(), answer.table(), conditions));
+    String question = run.experiment().question();
+    if (run.experiment().hasDistinctRows()) {
+      tables.add(new Captioned(question, answer.table(), (setup + " " + answer.details()).strip(),
+          conditions(stored.record(), answer, "")));
+    } else {
+      tables.add(new Captioned(question, answer.table(), "", setup + " " + conditions(stored.record(), answer)));
+    }
     TailSimulation.of(stored).filter(TailSimulation::hasTable).ifPresent(simulation -> tables.add(new Captioned(
-        simulation.heading(), simulation.table(), Warning.line(simulation.warnings()))));
+        simulation.heading(), simulation.table(), "", Warning.line(simulation.warnings()))));
     tables.removeIf(each -> each.table.values().findAny().isEmpty());
     if (tables.isEmpty()) {
       return "";
@@ -58,8 +65,12 @@ public enum TableExport {
 
   /// What must stay with a table that leaves its report: why values are missing or in doubt, and their source.
   static String conditions(RunRecord run, RunAnswer answer) {
+    return conditions(run, answer, answer.details());
+  }
+
+  private static String conditions(RunRecord run, RunAnswer answer, String details) {
     return Stream.of(Unfinished.of(run).map(Unfinished::sentence).orElse(""), new RunFinding(run).refusal().orElse(""),
-            answer.details(), Warning.line(answer.warnings()), "Rumbench run " + run.id() + ".")
+            details, Warning.line(answer.warnings()), "Rumbench run " + run.id() + ".")
         .filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
   }
 
@@ -68,6 +79,7 @@ public enum TableExport {
     boolean hasGroups = table.rows().stream().anyMatch(row -> !row.group().isEmpty());
     String names = hasGroups ? "|  |  | " : "|  | ";
     StringBuilder text = new StringBuilder(inMarkdown(captioned.title)).append("\n\n")
+        .append(captioned.setup.isEmpty() ? "" : inMarkdown(captioned.setup) + "\n\n")
         .append(markdownRow(names, table.columns().stream().map(column -> inMarkdown(column.text()))))
         .append("|---".repeat(hasGroups ? 2 : 1)).append("|--:".repeat(table.columns().size())).append("|\n");
     for (List<Row> group : table.groups().values()) {
@@ -79,7 +91,7 @@ public enum TableExport {
         title = "";
       }
     }
-    return text + "\n" + inMarkdown(captioned.caption().strip()) + "\n";
+    return text + "\n" + inMarkdown(captioned.note()) + "\n";
   }
 
   private static String markdownRow(String names, Stream<String> fields) {
@@ -95,13 +107,15 @@ public enum TableExport {
   }
 
   private static String latex(Captioned captioned) {
-    return LatexTable.of(captioned.title, captioned.table.withDesignsAcross(), captioned.caption().strip());
+    String caption = (captioned.setup + " " + captioned.note()).strip();
+    return LatexTable.of(captioned.title, captioned.table.withDesignsAcross(), caption);
   }
 
   /// A line for each value, unrounded. Only the first line has the conditions.
   private static String csv(Captioned captioned) {
     StringBuilder text = new StringBuilder();
-    String conditions = (String.join(" ", captioned.table.notes()) + " " + captioned.conditions).strip();
+    String conditions = Stream.of(String.join(" ", captioned.table.notes()), captioned.setup, captioned.conditions)
+        .filter(each -> !each.isEmpty()).collect(Collectors.joining(" ")).strip();
     for (Row row : captioned.table.rows()) {
       for (Value value : row.fields().stream().flatMap(field -> field.values().stream()).toList()) {
         text.append(CsvText.line(Stream.of(captioned.title, value.metric().key(), value.metric().unit(),

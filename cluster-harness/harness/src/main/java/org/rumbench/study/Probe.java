@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.TimelineRow;
@@ -34,6 +35,9 @@ public interface Probe {
 
   /// Compaction has caught up after a slice of the load or of the warm-up. Preconditioning counts as load.
   default void afterSlice(String phase) {}
+
+  /// The same after a step of the cell's script.
+  default void afterStep(CellScript.Step step) {}
 
   /// The phase is about to start; the driver is idle.
   default void beforePhase(String phase) {}

@@ -32,6 +32,7 @@ import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.sim.HostModel;
+import org.rumbench.storage.sim.MemoryMedium;
 import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.storage.sim.SimulatedDisk;
 
@@ -352,6 +353,11 @@ public final class SimCluster {
         ? new ReplicaSpec(new BudgetedFactory(budgeted.design(), budgeted.budgetBytes(), cache::resize),
             used.options(), used.durability(), used.listener(), used.latencies())
         : used;
+  }
+
+  /// The files of a node.
+  public MemoryMedium medium(int id) {
+    return places.get(id).disk.medium();
   }
 
   /// The page cache of each node, by id; empty without modelled devices.

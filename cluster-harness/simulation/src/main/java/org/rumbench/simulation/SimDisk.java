@@ -47,6 +47,10 @@ final class SimDisk {
     }
   }
 
+  MemoryMedium medium() {
+    return medium;
+  }
+
   @Nullable SimPageCache pageCache() {
     return io == null ? null : io.cache();
   }
@@ -104,9 +108,9 @@ final class SimDisk {
   }
 
   private void trace(String call, String file, long offsetBytes, long lengthBytes) {
-    runtime.trace().add(owner);
-    runtime.trace().add(call);
-    runtime.trace().add(file);
+    runtime.trace(owner);
+    runtime.trace(call);
+    runtime.trace(file);
     runtime.trace(offsetBytes);
     runtime.trace(lengthBytes);
   }

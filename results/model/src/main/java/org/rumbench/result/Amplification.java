@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param write update overhead; absent where the store does not count all that it writes.
 /// @param read read overhead; absent where the store does not count what its reads do.
 /// @param space space overhead.
-/// @param memory memory overhead; absent where the store does not tell it.
+/// @param memory memory overhead; absent where the store does not tell it. At the point warmUp of an ageing, it is the
+///     mean over the counted overwrites, except in older runs.
 /// @param tableWrites update overhead without the commit log, of stores that do not count theirs; absent for all others.
 /// @param tableReads read overhead without memtables, of the same stores; absent for all others.
 /// @param steady the counted part of the window; only at the engines and the point warmUp, of an aged store.
@@ -65,10 +66,16 @@ public record Amplification(
         tableReads, steady, scanCycles, diskReads);
   }
 
-  /// Returns this with the scans that were counted between bursts of overwrites.
+  /// Returns this with the scans that were counted between overwrites.
   public Amplification withScanCycles(ScanCycles cycles) {
     return new Amplification(
         layer, point, write, read, space, memory, tableWrites, tableReads, steady, cycles, diskReads);
+  }
+
+  /// Returns this with another memory overhead.
+  public Amplification withMemory(MemoryOverhead mean) {
+    return new Amplification(
+        layer, point, write, read, space, mean, tableWrites, tableReads, steady, scanCycles, diskReads);
   }
 
   /// Returns this with the reads that reached a disk.

@@ -19,9 +19,10 @@ final class AmplificationChecks {
 
   void run() {
     if (cell.isComplete()) {
+      Layer layer = AgedStore.isAgeing(cell) ? Layer.ENGINE : cell.topLayer();
       for (String point : List.of(Amplification.BURST, Amplification.SETTLED)) {
-        findings.check(!cell.hasLedger() || cell.amplification(cell.topLayer(), point).isPresent(), Relation.AMPLIFICATION, place,
-            "no amplification of " + cell.topLayer() + " at " + point);
+        findings.check(!cell.hasLedger() || cell.amplification(layer, point).isPresent(), Relation.AMPLIFICATION, place,
+            "no amplification of " + layer + " at " + point);
       }
     }
     for (Amplification each : cell.amplifications()) {

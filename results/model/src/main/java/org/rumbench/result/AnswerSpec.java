@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param metrics keys of one to eight metrics.
 /// @param compare one of [#COMPARISONS]; absent when the experiment's shape decides.
-public record AnswerSpec(List<String> metrics, @Nullable String compare) {
+/// @param distinct true if a table of workloads has one row for each distinct quantity; otherwise absent.
+public record AnswerSpec(List<String> metrics, @Nullable String compare, @Nullable Boolean distinct) {
   /// The designs with each other, each design with its baseline, or the points of the sweep.
   public static final List<String> COMPARISONS = List.of("designs", "baseline", "sweep");
 

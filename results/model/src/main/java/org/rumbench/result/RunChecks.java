@@ -119,8 +119,12 @@ public final class RunChecks {
     Map<String, Long> operations = new HashMap<>();
     for (Cell cell : record.cells()) {
       cell.phase(Phase.WARM_UP).filter(phase -> cell.isComplete()).ifPresent(phase -> {
-        Long first = operations.putIfAbsent(Cell.idOf("", cell.sweep(), cell.repeat()), phase.offeredOperations());
-        findings.equal(phase.offeredOperations(), first == null ? phase.offeredOperations() : first,
+        // A design that cannot scan is aged without the scans.
+        long offered = phase.offeredOperations() - phase.operations().stream()
+            .filter(count -> AgedStore.isAgeing(cell) && count.operation().equals("SCAN"))
+            .mapToLong(OperationCount::successful).sum();
+        Long first = operations.putIfAbsent(Cell.idOf("", cell.sweep(), cell.repeat()), offered);
+        findings.equal(offered, first == null ? offered : first,
             Relation.OPERATION_SUM, "cells " + cell.id() + " phases warmUp offeredOperations", "that of the other designs");
       });
     }

@@ -1,6 +1,6 @@
 package org.rumbench.result;
 
-/// What scans read from files in the short stretches between the bursts of overwrites of a warm-up. Every stretch meets
+/// What scans read from files in the short stretches between the overwrites of a warm-up. Every stretch meets
 /// another shape of the tree, so together they cover whole compaction cycles.
 ///
 /// @param stretches their number.

@@ -26,7 +26,7 @@ public final class DriverState {
     this.check = check;
   }
 
-  /// The driver must have loaded and overwritten its records one at a time, and every write must have succeeded.
+  /// The writes of a record must not have overlapped, and every write must have succeeded.
   public void save(OutputStream target) throws IOException {
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(target));
     out.writeLong(stream.drawn());

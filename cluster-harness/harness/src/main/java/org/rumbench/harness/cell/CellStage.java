@@ -54,8 +54,9 @@ final class CellStage implements AutoCloseable {
     boolean isTraced = !ClientThreadSettings.areOn(settings)
         && Studies.all().stream().anyMatch(study -> study.needsTracing(settings));
     if (settings.target().hasVirtualTime()) {
-      SimulatedTarget simulated =
-          SimulatedTarget.open(settings, order.phases(), setup.factory(), setup.options(), setup.durability(), isTraced);
+      PreparedStore store = new PreparedStore(Path.of(order.data()));
+      SimulatedTarget simulated = SimulatedTarget.open(settings, order.phases(), setup.factory(), setup.options(),
+          setup.durability(), isTraced, order.cell().ageingId().isPresent() ? store::copyInstalledTo : null);
       return new CellStage(order, simulated.time(), simulated);
     }
     WallTime time = new WallTime(settings.intOf("cluster.backgroundThreads"));

@@ -121,7 +121,7 @@ final class Overheads {
     return samples.stream().mapToLong(NodeSample::returnedBytes).sum();
   }
 
-  private static SortedMap<String, Long> memory(List<NodeSample> now) {
+  static SortedMap<String, Long> memory(List<NodeSample> now) {
     SortedMap<String, Long> parts = new TreeMap<>();
     for (NodeSample sample : now) {
       EngineMetrics.Memory memory = sample.metrics().memory();

@@ -10,7 +10,9 @@ import java.util.Set;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.method.CellScript;
+import org.rumbench.harness.plan.sizing.ClusterSize;
 import org.rumbench.harness.plan.store.Emulation;
+import org.rumbench.harness.plan.store.StoreKeys;
 import org.rumbench.result.Cell;
 import org.rumbench.result.EventKind;
 import org.rumbench.result.EventSum;
@@ -106,13 +108,16 @@ public final class TimingWarnings {
   }
 
   /// For a cell whose replicas started as copies. Loaded replicas of our LSM trees compact together too, but merges,
-  /// value-log GC and RocksDB's compactions drift apart.
-  static List<Mark> lockstep(Cell cell, int replicas) {
+  /// value-log GC and RocksDB's compactions drift apart. In a simulation, staggered copies do so too.
+  static List<Mark> lockstep(Cell cell, Configuration settings) {
+    if (settings.longOf(ClusterSize.REPLICAS) == 1 || (cell.isSimulated() && StoreKeys.JITTER.isOn(settings))) {
+      return List.of();
+    }
     Set<EventKind> drifting = cell.hasMark(MarkKind.OWN_COUNTERS)
         ? Set.of(EventKind.COMPACTION)
         : Set.of(EventKind.MERGE, EventKind.COLLECTION);
     return cell.eventTotals().stream()
-        .filter(sum -> replicas > 1 && drifting.contains(sum.kind()))
+        .filter(sum -> drifting.contains(sum.kind()))
         .map(EventSum::phase).distinct()
         .filter(name -> cell.phase(name).filter(phase -> !phase.isClosedLoop()).isPresent())
         .flatMap(name -> mark(MarkKind.LOCKSTEP, name, "copies of one store tend to merge together, which may "

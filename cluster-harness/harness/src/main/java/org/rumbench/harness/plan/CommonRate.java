@@ -34,6 +34,11 @@ public final class CommonRate {
       "the named points share the base rate that the first of them chooses").perRun("move it to settings")
       .with(Key.Trait.SWITCH);
 
+  public static final Key<Boolean> SATURATION = Key.bool("saturation", false,
+      "in a simulation with a device, replace the closed loops by the load that would keep the busiest disk fully "
+          + "busy, which also gives the base rate; off with --threads, fsyncs, faults or a --set of a closed loop")
+      .with(Key.Trait.SWITCH);
+
   private CommonRate() {}
 
   /// The rate that a study has chosen, under the `name` of its observation.
@@ -89,7 +94,8 @@ public final class CommonRate {
 
   /// Rejects a common rate that has nothing to be derived from.
   public static void check(Configuration settings, List<PhasePlan> phases) {
-    phases.stream().takeWhile(phase -> !phase.isClosed(settings)).filter(phase -> isPending(settings, phase))
+    phases.stream().takeWhile(phase -> !phase.isClosed(settings))
+        .filter(phase -> isPending(settings, phase) && !SATURATION.in(settings))
         .findFirst().ifPresent(phase -> {
           throw new UserException(phase.name() + SHARE + " needs a base rate; set " + BASE
               + ", or put a closed loop such as max before phase " + phase.name());

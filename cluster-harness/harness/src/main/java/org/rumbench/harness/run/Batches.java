@@ -13,6 +13,8 @@ import org.rumbench.harness.plan.planner.ExperimentPlan;
 record Batches(int cores, long memoryMib, long freeDiskBytes, boolean isDiskInMemory) {
   /// The rest is for the page cache, and for what a JVM needs beside its heap.
   private static final double MAX_MEMORY_FRACTION = 0.6;
+  /// Simulations need no page cache.
+  private static final double MAX_SIMULATED_FRACTION = 0.75;
   /// The forecast of the peak space may be too low.
   private static final double MAX_DISK_FRACTION = 0.8;
 
@@ -37,7 +39,7 @@ record Batches(int cores, long memoryMib, long freeDiskBytes, boolean isDiskInMe
   private boolean fits(ExperimentPlan plan, Batch batch) {
     double diskBytes = DiskForecast.during(plan, batch);
     double neededMib = (double) batch.memoryMib() + (isDiskInMemory ? diskBytes / (1 << 20) : 0);
-    return neededMib <= MAX_MEMORY_FRACTION * (double) memoryMib
+    return neededMib <= (batch.isSimulated() ? MAX_SIMULATED_FRACTION : MAX_MEMORY_FRACTION) * (double) memoryMib
         && diskBytes <= MAX_DISK_FRACTION * (double) freeDiskBytes;
   }
 }

@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
@@ -19,6 +21,7 @@ import org.rumbench.result.Phase;
 import org.rumbench.result.PhaseTurns;
 import org.rumbench.result.Replacement;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.StudyResult;
 
 /// Carries the base rate that the first cell of a sweep point chose to the later cells and to the record. One owner.
 final class ChosenRates {
@@ -33,23 +36,30 @@ final class ChosenRates {
   private final Map<SortedMap<String, String>, Double> baseByReplacedPoint = new HashMap<>();
   /// From cells that are still running.
   private final Map<Map<String, String>, Announced> announcedByGroup = new HashMap<>();
+  /// By design, what the study of saturation observed in each finished ageing.
+  private final Map<Ageing, Map<String, Map<String, Double>>> diskTimes = new HashMap<>();
   private final Map<String, String> settings = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
   private final RecordedRates recorded;
 
   private record Announced(String cellId, String base) {}
 
+  private record Ageing(String point, int repeat) {}
+
   ChosenRates(RecordedRates recorded) {
     this.recorded = recorded;
   }
 
-  /// The cell with its recorded rates, and with the base rate of its point if that is chosen already.
+  /// The cell with its recorded rates, and with the base rate of its point if that is chosen already, and with the
+  /// disk times from which it can choose one.
   PlannedCell apply(PlannedCell cell) {
     String base = Optional.ofNullable(baseByPoint.get(cell.point()))
         .or(() -> Optional.ofNullable(baseByGroup.get(cell.rateGroup())))
         .filter(_ -> cell.configuration().doubleOf(CommonRate.BASE) == 0 || baseByPoint.containsKey(cell.point()))
         .orElse(null);
-    return recorded.apply(base == null ? cell : cell.with(Map.of(CommonRate.BASE, base)));
+    PlannedCell informed = cell.with(cell.script().withDiskTimes(
+        Map.copyOf(diskTimes.getOrDefault(new Ageing(cell.script().store().point(), cell.repeat()), Map.of()))));
+    return recorded.apply(base == null ? informed : informed.with(Map.of(CommonRate.BASE, base)));
   }
 
   /// Takes note of the base rate that a running cell has chosen. Returns whether it is the first for its group.
@@ -68,15 +78,21 @@ final class ChosenRates {
   /// Takes note of a finished cell, and returns what to tell the user about its rates.
   Optional<String> onMeasured(PlannedCell planned, Cell cell) {
     Configuration configuration = apply(planned).configuration();
+    StudyResult saturation = cell.studyResults().get(Saturation.STUDY);
+    if (saturation != null && planned.script().agesForOthers() && cell.isComplete()) {
+      diskTimes.computeIfAbsent(new Ageing(planned.script().store().point(), cell.repeat()), _ -> new HashMap<>())
+          .put(cell.design(), saturation.observations());
+    }
     List<PhasePlan> common =
         planned.phases().stream().filter(phase -> CommonRate.applies(configuration, phase)).toList();
     Optional<Phase> closed =
         CommonRate.basePhase(configuration, planned.phases()).flatMap(phase -> cell.phase(phase.name()));
-    if (common.isEmpty() || closed.isEmpty() || !cell.isComplete()) {
+    if (common.isEmpty() || (closed.isEmpty() && saturation == null) || !cell.isComplete()) {
       return Optional.empty();
     }
     Share share = Share.of(configuration);
-    double throughput = closed.get().sustainedOperationsPerSecond() * share.drivers();
+    double throughput = closed.map(phase -> phase.sustainedOperationsPerSecond() * share.drivers())
+        .orElse(Metric.stored(Saturation.OF_RUN).of(cell).orElse(Double.MAX_VALUE));
     boolean isFirst = common.stream().anyMatch(phase -> CommonRate.isPending(configuration, phase));
     Optional<Double> shared = cell.phase(common.getFirst().name()).map(Phase::turns).map(PhaseTurns::baseOperationsPerSecond);
     Optional<Double> ofStudy = CommonRate.ofStudy(cell, CommonRate.BASE);
@@ -102,12 +118,13 @@ final class ChosenRates {
       String hint = isOfWholeRun ? "repeat it with --set" : "this point has";
       Announced announced = announcedByGroup.get(planned.rateGroup());
       String chooser = announced == null ? cell.id() : announced.cellId;
+      boolean isOfSlowest = shared.isPresent() || (saturation != null && planned.script().startsPrepared());
       return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
-          rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : chooser, hint,
+          rate, common.size() > 1 ? " and up" : "", isOfSlowest ? "the slowest" : chooser, hint,
           CommonRate.BASE, text));
     }
     double maxUtilization = configuration.target().hasVirtualTime() ? MAX_SIMULATED_UTILIZATION : MAX_UTILIZATION;
-    return rate <= maxUtilization * throughput || ofStudy.isPresent()
+    return rate <= maxUtilization * throughput || (ofStudy.isPresent() && saturation == null)
         ? Optional.empty()
         : note(String.format(Locale.ROOT,
             "notice: %,.0f op/s is %.0f %% of the throughput of %s, so queueing inflates its tail; lower %s.rate",

@@ -269,7 +269,8 @@ public final class ExperimentRun {
   private List<String> lines(RunStart start) {
     ExperimentPlan plan = start.plan();
     if (!wantsTails(start)) {
-      return PlanText.lines(plan);
+      Optional<String> smaller = SmallerData.notice(start.planned(), Runtime.getRuntime().availableProcessors());
+      return Stream.concat(PlanText.lines(plan).stream(), smaller.stream()).toList();
     }
     return tailsToDo(start).map(tails -> PlanText.lines(plan, tails)).orElseGet(() ->
         Stream.concat(PlanText.lines(plan).stream(), Stream.of(QuickstartTails.noneNotice(plan))).toList());

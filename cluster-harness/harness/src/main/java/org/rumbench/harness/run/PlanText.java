@@ -136,13 +136,16 @@ public final class PlanText {
         cell.sweep(), point -> EqualTerms.differences(cell.configuration(), designs.getOrDefault(point, List.of()))));
     whole.cells().stream().filter(cell -> cell.script().agesForOthers()).map(PlanText::preparedStores)
         .distinct().forEach(lines::add);
-    if (plan.cells().stream().anyMatch(cell -> cell.script().startsPrepared())) {
-      lines.add("prepared stores: they give no cluster-write or cluster-space, and their copies merge in lockstep, so "
-          + "the tails of Bitcask, WiscKey and RocksDB may not be compared; --set workload.prepared=off avoids both, "
-          + "and takes about " + TimeForecast.withoutPreparedStores(whole));
-    }
+    plan.cells().stream().filter(cell -> cell.script().startsPrepared()).findFirst()
+        .ifPresent(cell -> lines.add("prepared stores: they give no cluster-write or cluster-space"
+            + (cell.configuration().target().hasVirtualTime()
+                ? "; --set workload.prepared=off does"
+                : ", and their copies merge in lockstep, so the tails of Bitcask, WiscKey and RocksDB may not be "
+                    + "compared; --set workload.prepared=off avoids both")
+            + ", and takes about " + TimeForecast.withoutPreparedStores(whole)));
     add(lines, plan, "notice: no write or space amplification",
         cell -> cell.script().store().role() == StoreRole.PREPARED_WITHOUT_AMPLIFICATION
+                && !plan.experiment().hasDistinctRows()
             ? "the prepared store gives only those of overwrites"
             : "");
     add(lines, plan, "notice: time dilation", cell -> Emulation.dilation(cell.configuration()) == 1 ? ""
@@ -320,9 +323,10 @@ public final class PlanText {
 
   private static String preparedStores(PlannedCell ageing) {
     Configuration settings = ageing.configuration();
+    double counted = ageing.script().overwrites(CellScript.Kind.COUNTED) / MethodChoice.ALLOWANCE;
     return "prepared stores: one per design, aged by %s uncounted and %s counted unsynced overwrites, with %s"
         .formatted(Units.number(ageing.script().overwrites(CellScript.Kind.PRECONDITIONING)),
-            Units.number(ageing.script().overwrites(CellScript.Kind.COUNTED) / MethodChoice.ALLOWANCE),
+            Units.number(Math.rint(100 * counted) / 100),
             WorkloadWords.keys(WorkloadSettings.workload(settings).requests()));
   }
 
@@ -403,8 +407,14 @@ public final class PlanText {
   private static String baseRate(PlannedCell cell) {
     return !StudyPlan.choosesRates(cell.configuration())
         && cell.phases().stream().anyMatch(phase -> CommonRate.isPending(cell.configuration(), phase))
-        ? "the closed-loop throughput of the first design, or in turns of the slowest, rounded; the same for all"
+        ? sourceOfBaseRate(cell) + ", rounded; the same for all"
         : "";
+  }
+
+  private static String sourceOfBaseRate(PlannedCell cell) {
+    return CommonRate.SATURATION.in(cell.configuration())
+        ? "the saturation throughput of the " + (cell.script().startsPrepared() ? "slowest" : "first") + " design"
+        : "the closed-loop throughput of the first design, or in turns of the slowest";
   }
 
   private static List<String> notices(ExperimentPlan plan) {

@@ -128,6 +128,10 @@ public final class RunText {
     ValueTable table = answer.table();
     String lead = wrapEach(answer.sentences().stream()) + WhatIfText.advisedLines(run);
     if (isBrief && table.hasDesignsAcross()) {
+      if (run.experiment().hasDistinctRows()) {
+        String setup = new Subtitle(table.rivals().run()).ofTable() + " " + answer.details();
+        return List.of(lead, wrap(setup.strip()), AnswerText.byWorkload(table), wrap(table.legend("[ ]")));
+      }
       String system = new Subtitle(table.rivals().run()).ofSystem();
       String caption = (table.legend("[ ]") + " " + system + " " + answer.details()).strip();
       return List.of(lead, AnswerText.byWorkload(table), wrapEach(Stream.of(caption)));

@@ -173,12 +173,13 @@ final class EnginePort implements KeyValueTarget {
     }
     operation.clearRows();
     UnsafeBuffer from = new UnsafeBuffer(operation.key(), 0, operation.keyLength());
+    int headerBytes = target.valueHeaderBytes();
     int rows = 0;
     try (Cursor cursor = target.engine().scan(from, null, IoPurpose.SCAN, target.readMillis(), null)) {
       while (rows < operation.scanLimit() && cursor.next()) {
         if (cursor.outcome() == ReadOutcome.VALUE) {
           operation.addRow(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength(), cursor.valueBuffer(),
-              cursor.valueOffset(), cursor.valueLength());
+              cursor.valueOffset() + headerBytes, cursor.valueLength() - headerBytes);
           rows++;
         }
       }

@@ -160,9 +160,14 @@ public final class EngineTarget implements MeasuredTarget {
     return Objects.requireNonNull(storage.directory(), "the storage is in memory");
   }
 
-  /// From now on it takes only puts, and leaves files from which a replica can start.
+  /// From now on it takes only puts and scans, and leaves files from which a replica can start.
   public void writeAsReplica() {
     replicaFormat = new ReplicaFormat();
+  }
+
+  /// The bytes that precede the client's own in each stored value.
+  int valueHeaderBytes() {
+    return replicaFormat == null ? 0 : StoredValue.HEADER_BYTES;
   }
 
   StorageEngine engine() {

@@ -95,6 +95,11 @@ public final class SimulatedLimits {
     return share(cpuAtStartNanos, cluster.runtime().cpuNanos()) > diskShare();
   }
 
+  /// Whether it would saturate the modelled CPU or a link first.
+  public boolean isAnyBusierThanDisks() {
+    return isCpuBusierThanDisks() || share(linksAtStartNanos, cluster.network().busyNanos()) > diskShare();
+  }
+
   private double diskShare() {
     return share(disksAtStartNanos, diskNanos());
   }

@@ -85,7 +85,7 @@ class LiveDataTest {
     PlannedCell cell = plan(given);
     StoreSetup setup = StoreSetup.of("leveled", cell.configuration(), false);
     SimulatedTarget target = SimulatedTarget.open(
-        cell.configuration(), cell.phases(), setup.factory(), setup.options(), setup.durability(), false);
+        cell.configuration(), cell.phases(), setup.factory(), setup.options(), setup.durability(), false, null);
     Driver driver = driver(target, WorkloadSettings.workload(cell.configuration()), seed);
 
     run(target, driver, new DrivenPhase.Load("load", 8));

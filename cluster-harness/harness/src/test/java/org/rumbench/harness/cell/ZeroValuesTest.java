@@ -41,6 +41,16 @@ class ZeroValuesTest {
     assertEqualRecords(EXPERIMENT, design + " workload.seed=" + Seeds.one(1));
   }
 
+  /// Their ten fields become one, although these workloads update single ones.
+  @ParameterizedTest
+  @Tag("deep")
+  @ValueSource(strings = {"workload.spec=a", "workload.spec=f", "workload.spec=f workload.update=whole-record"})
+  void soIsThatOfLostUpdatesAndStaleReads(String workload) throws IOException {
+    assertEqualRecords(EXPERIMENT, workload + " workload.records=100 workload.ycsb.fieldcount=10 "
+        + "workload.ycsb.fieldlength=100 cluster.level=one link.slowShare=0.05 run.rate=5000 run.seconds=1 "
+        + "workload.seed=" + Seeds.one(1));
+  }
+
   @Test
   @Tag("deep")
   void soIsThatOfATrace() throws IOException {

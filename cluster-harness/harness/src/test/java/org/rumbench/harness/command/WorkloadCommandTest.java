@@ -72,7 +72,7 @@ class WorkloadCommandTest {
       ycsb-suite --set points=A,B                                      | 2 points
       ycsb-suite --set workload.ycsb.maxscanlength=10                  | scans at e: of length 1 to 10
       ycsb-suite --set run.seconds=1                                   | run.seconds applies
-      ycsb-suite --set workload.ycsb.fieldlengthdistribution=zipfian --engines leveled | the data are only 1.3
+      ycsb-suite --set workload.ycsb.fieldlengthdistribution=zipfian --data 5MB --engines leveled | the data are only 1.
       """)
   void thePlanIsWhatWasAsked(String arguments, String expected) {
     assertThat(execute(0, "run --plan --details " + arguments)).contains(expected).doesNotContain("no effect");

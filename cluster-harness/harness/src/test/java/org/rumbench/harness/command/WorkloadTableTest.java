@@ -48,7 +48,7 @@ class WorkloadTableTest {
     RunAnswer answer = WhatIf.answer(run.record(), Studies.views(run));
     String text = RunText.firstScreen(AnsweredRun.of(run));
 
-    assertThat(answer.sentences()).hasSize(3).last().asString().contains("read p99", "leveled (E");
+    assertThat(answer.sentences()).hasSize(3).last().asString().contains("read p99", "bitcask (C)");
     assertThat(text.split("\n\n", -1)[0].replace('\n', ' ')).isEqualTo(answer.sentence());
     assertThat(text).containsPattern("  Load +6.28 +5.37 +\\[1.08] +1.27 +7.04\n")
         .containsPattern("  YCSB E \\(scans\\) +\\[5.62] +15.2 +cannot run +41.8 +\\[5.25]\n")
@@ -82,8 +82,8 @@ class WorkloadTableTest {
     String text = RunText.firstScreen(AnsweredRun.of(load(SUITE)));
 
     assertThat(text).containsPattern("  YCSB D at 12,753 op/s .*  3.24\\? / ")
-        .as("without writes, and for scans").containsPattern("  YCSB C at 6,375 op/s .*  1.65 / ")
-        .containsPattern("  YCSB E \\(scans\\) at 798 op/s .*  45.2 / ");
+        .as("without writes").containsPattern("  YCSB C at 6,375 op/s .*  1.65 / ")
+        .as("on one shape of a tree").containsPattern("  YCSB E \\(scans\\) at 798 op/s .*  45.2\\? / ");
     assertThat(text.replace('\n', ' ')).containsOnlyOnce(Obstacle.FEW_COMPACTIONS.reason());
   }
 

@@ -34,20 +34,19 @@ class YcsbSuiteRunTest {
     Path run = directory.resolve("run");
     command("run", "../../workloads/experiments/ycsb-suite.yaml", "--out", run.toString(),
         "--set=engines=leveled,bitcask", "--set=points=load,a,c", "--set=workload.records=2000",
-        "--set=memory.budgetMiB=1", "--set=max.seconds=1", "--set=run.seconds=3", "--set=load.inFlight=64");
+        "--set=memory.budgetMiB=1", "--set=run.seconds=3");
     command("verify", run.toString());
     command("report", run.toString(), "--figures", directory.resolve("figures").toString());
 
     String text = RunText.firstScreen(AnsweredRun.of(RunStore.load(run)));
     assertThat(text)
-        .containsPattern("Write amplification\n  Load .*\n  YCSB A .*\nSpace amplification, mean \\(peak\\)\n  YCSB A ")
+        .containsPattern("Write amplification\n  Load .*\n  Updates \\(A\\) .*\nSpace amplification, mean")
         .containsPattern("Throughput, op/s.*\n  Load .*\n  YCSB A .*\n  YCSB C ")
         .containsPattern("p99.9, ms\n  YCSB A at [\\d,]+ op/s, p99 ");
     assertThat(text.replace('\n', ' ')).doesNotContain("from a fresh load");
     assertThat(text.replace('\n', ' '))
-        .contains("modelled device cloud", "read quorum 2, write quorum 2", "which compactions they happen to meet");
-    assertThat(RunStore.load(run).record().cells()).filteredOn(cell -> cell.sweep().containsValue("load"))
-        .hasSize(2).allMatch(cell -> cell.marks().isEmpty());
+        .contains("modelled device cloud", "read quorum 2, write quorum 2", "updates are blind");
+    assertThat(text).doesNotContainPattern("\\d\\*");
     assertThat(Files.readString(directory.resolve("figures/table.svg"))).contains("0 0 1280 720", "Simulated");
   }
 

@@ -22,6 +22,7 @@ import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.planner.PlannedRun;
 
 /// Which cells run side by side, how many at a time, and what the plan says of it.
 @ExtendWith(LargeMachine.class)
@@ -62,6 +63,26 @@ class BatchesTest {
     assertThat(lines(suite, LARGE))
         .contains("order: one after another, but the ageing side by side, 4 at a time");
     assertThat(LARGE.of(builtIn("quickstart", "turns=off"))).isEmpty();
+  }
+
+  /// A machine has a little less than its nominal memory.
+  @ParameterizedTest
+  @CsvSource({"workload.dataBytes=1GB, 7600, 2", "floor=false, 7600, 2", "floor=false, 3800, 2",
+      "floor=false, 2000, 1"})
+  void theSimulatedSuiteFitsASmallMachine(String settings, long memoryMib, int width) {
+    ExperimentPlan suite = builtIn("ycsb-suite", settings);
+
+    new MachineLimits(memoryMib, 65_536).check(suite);
+    assertThat(new Batches(2, memoryMib, DISK_BYTES, false).of(suite)).map(Batch::width).containsExactly(width);
+  }
+
+  @Test
+  void aSuiteWithoutClonesNamesASizeThatTakesAboutTenMinutes() {
+    Map<String, String> given = Map.of("cluster.nodes", "5");
+    PlannedRun suite = PlannedRun.of("ycsb-suite", EXPERIMENTS, given);
+
+    assertThat(SmallerData.notice(suite, 2).orElseThrow()).matches(".*--data \\d+MB would take about (9|1[012]) min");
+    assertThat(SmallerData.notice(suite.with(Map.of("cluster.nodes", "3")), 2)).isEmpty();
   }
 
   @Test

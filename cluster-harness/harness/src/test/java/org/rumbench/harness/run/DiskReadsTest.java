@@ -76,7 +76,8 @@ class DiskReadsTest {
   @Test
   void theTableOfWorkloadsAndTheClusterHaveThemToo() throws Exception {
     RunRecord run = new SmallRuns(directory).run("ycsb-suite", "points=a,c engines=bitcask workload.records=2000 "
-        + "workload.overwrites=3 workload.ageing=2 memory.budgetMiB=1 max.seconds=1 run.seconds=1 run.rate=100");
+        + "workload.overwrites=3 workload.ageing=2 memory.budgetMiB=1 max.seconds=1 run.seconds=1 run.rate=100 "
+        + "workload.prepared=off");
     Cell updated = run.cells().getFirst();
     Metric reads = MetricCatalogue.find(MetricCatalogue.of(run), "request-disk-reads").orElseThrow();
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.MarkKind;
@@ -49,9 +50,9 @@ class PausedLoadTest {
     assertThat(run.cells()).allSatisfy(PausedLoadTest::assertTakesItsDiskTime)
         .noneMatch(cell -> cell.hasMark(MarkKind.HARNESS_LIMIT));
     assertThat(RunAnswer.of(run, List.of()).table().metrics())
-        .containsExactly(Metric.ENGINE_WRITE_LOAD, Metric.LOAD_THROUGHPUT);
+        .containsExactly(Metric.ENGINE_WRITE_LOAD, Saturation.of(Metric.LOAD_THROUGHPUT));
     assertThat(SmallRuns.unjudged(SmallRuns.without(run, "settleSeconds", "hasLoadPauses"), run))
-        .contains("engine-write-load", "load-throughput").doesNotContain("engine-space");
+        .contains("engine-write-load", Saturation.OF_LOAD.key()).doesNotContain("engine-space");
   }
 
   @Test

@@ -37,7 +37,7 @@ class PreparedPlanTest {
 
     assertThat(plan.withoutAgeing().cells()).hasSize(7).map(PlannedCell::ageingId)
         .containsOnly(Optional.of(ageing.id()));
-    assertThat(ageing.script().overwrites(CellScript.Kind.COUNTED)).isCloseTo(4, within(0.1));
+    assertThat(ageing.script().overwrites(CellScript.Kind.COUNTED)).isCloseTo(6, within(0.15));
     assertThat(1e9 / MemoryBudget.bytes(settings)).isCloseTo(8, within(0.2));
     assertThat(1e9 / memtableBytes).isGreaterThan(100);
     for (double rate : List.of(500.0, 1_600.0, 50_000.0)) {

@@ -28,6 +28,7 @@ import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.BuildDigest;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.harness.plan.planner.RunInputs;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Directories;
@@ -118,6 +119,31 @@ class ResumeTest {
     assertThat(RunStore.load(run).record().cells()).hasSize(3).allMatch(Cell::isComplete);
     assertThat(names(directory.resolve("runs"))).containsExactly("killed");
     assertThat(directory.resolve("data")).isEmptyDirectory();
+  }
+
+  /// Nightly, because it starts the suite four times. The last run has one cell at a time, and the others two.
+  @Test
+  @Tag("nightly")
+  void aSimulatedSuiteThatIsKilledDuringTheAgeingAndAfterItResumesToTheSameCells() throws Exception {
+    String suite = Path.of("../../workloads/experiments/ycsb-suite.yaml").toAbsolutePath().toString();
+    Stream<String> settings = Stream.of("workload.records=3000", "engines=leveled,bitcask,wisckey", "points=a,e",
+        "run.seconds=1", "jvm.heapMiB=256").map("--set="::concat);
+    List<String> command = Stream.concat(Stream.of("run", suite), settings).toList();
+    Path run = directory.resolve("runs/killed");
+    Path whole = directory.resolve("runs/whole");
+
+    killAfterLoadOf("[2/9]", start(with(command, "--out", run.toString())));
+    killAfterLoadOf("[5/9]", start("run", "--resume", run.toString()));
+    assertThat(finish("run", "--resume", run.toString())).contains("[9/9]").doesNotContain("[3/9]");
+    finish(with(command, "--out", whole.toString(), "--set=" + Settings.SHARED_JVM + "=false"));
+
+    assertThat(RunChecks.verify(run)).isEmpty();
+    assertThat(RunStore.load(run).record().cells()).hasSize(9)
+        .containsExactlyInAnyOrderElementsOf(RunStore.load(whole).record().cells());
+  }
+
+  private static String[] with(List<String> command, String... more) {
+    return Stream.concat(command.stream(), Stream.of(more)).toArray(String[]::new);
   }
 
   private static void killAfterLoadOf(String cell, Process process) throws IOException, InterruptedException {

@@ -46,7 +46,7 @@ class SimulatedLimitsTest {
     Configuration settings = plan.cells().getFirst().configuration();
     EngineFactory design = Engines.named("bitcask", settings);
     return SimulatedTarget.open(
-        settings, List.of(), design, StoreSettings.options(design, settings), Durability.BUFFERED, false);
+        settings, List.of(), design, StoreSettings.options(design, settings), Durability.BUFFERED, false, null);
   }
 
   private static Optional<Mark> markOfPhase(SimulatedTarget target) {

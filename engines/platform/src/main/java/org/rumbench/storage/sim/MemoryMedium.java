@@ -1,7 +1,12 @@
 package org.rumbench.storage.sim;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Environment;
@@ -27,6 +32,8 @@ public final class MemoryMedium {
       this.path = path;
     }
   }
+
+  private static final int COPY_BYTES = 1 << 16;
 
   private final Directory root = new Directory("");
   private final SimulatedDisk disk;
@@ -57,6 +64,50 @@ public final class MemoryMedium {
       hold(root, path, new MemoryBytes(bytes));
       allocatedBytes += bytes.length;
     });
+  }
+
+  /// Adds a file that an earlier life has left on the disk. It is in no cache.
+  public void add(String path, InputStream content) throws IOException {
+    MemoryBytes bytes = new MemoryBytes(pool);
+    UnsafeBuffer buffer = new UnsafeBuffer(new byte[COPY_BYTES]);
+    int length = content.readNBytes(buffer.byteArray(), 0, COPY_BYTES);
+    while (length > 0) {
+      bytes.write(bytes.lengthBytes(), buffer, 0, length);
+      length = content.readNBytes(buffer.byteArray(), 0, COPY_BYTES);
+    }
+    bytes.allocated(bytes.lengthBytes());
+    allocate(path, bytes.lengthBytes());
+    if (io != null) {
+      bytes.setInode(io.cache().createWritten(bytes.lengthBytes()));
+    }
+    hold(root, path, bytes);
+  }
+
+  /// Takes the content of a file.
+  public interface Copies {
+    /// The stream for the file with this path; the medium closes it.
+    OutputStream open(String path) throws IOException;
+  }
+
+  /// Writes out each file below a directory of the root. That takes no simulated time.
+  public void copy(String directory, Copies copies) throws IOException {
+    copy(Objects.requireNonNull(root.subs.get(directory)), copies, new UnsafeBuffer(new byte[COPY_BYTES]));
+  }
+
+  private static void copy(Directory directory, Copies copies, UnsafeBuffer buffer) throws IOException {
+    for (Map.Entry<String, MemoryBytes> file : directory.files.entrySet()) {
+      MemoryBytes bytes = file.getValue();
+      try (OutputStream out = copies.open(directory.path + file.getKey())) {
+        for (long at = 0; at < bytes.lengthBytes(); at += COPY_BYTES) {
+          int length = (int) Math.min(COPY_BYTES, bytes.lengthBytes() - at);
+          bytes.read(at, buffer, 0, length);
+          out.write(buffer.byteArray(), 0, length);
+        }
+      }
+    }
+    for (Directory sub : directory.subs.values()) {
+      copy(sub, copies, buffer);
+    }
   }
 
   private static void hold(Directory directory, String path, MemoryBytes bytes) {

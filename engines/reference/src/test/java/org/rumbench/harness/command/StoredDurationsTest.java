@@ -41,7 +41,7 @@ class StoredDurationsTest {
 
   /// The seconds were measured on an idle machine with two cores.
   @ParameterizedTest
-  @CsvSource({"tour, 38", "quickstart, 281", "ycsb-suite, 305"})
+  @CsvSource({"tour, 38", "quickstart, 281", "ycsb-suite, 410"})
   @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void theMainExperimentsArePlannedWithinAFactorOfTwo(String name, double measuredSeconds) {
     ExperimentFile experiment = ExperimentFile.find(name, PinnedPlans.EXPERIMENTS);

@@ -112,6 +112,10 @@ public final class Subtitle {
 
   private String workload(boolean namesBlindUpdates) {
     List<String> specs = specs();
+    if (!cells.isEmpty() && cells.stream()
+        .allMatch(cell -> "true".equals(run.provenance().configurationAt(cell.sweep()).get("workload.loadOnly")))) {
+      return "100 % inserts into an empty store";
+    }
     if (specs.size() == 1 && isPlanned(PlannedSetup::workload)) {
       return described(setup -> setup.workload().stream()
           .filter(clause -> namesBlindUpdates || !clause.equals(PlannedSetup.BLIND_UPDATES)).toList(), "; ");

@@ -16,6 +16,7 @@ import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.RateBounds;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.analysis.recorded.RecordedPlan;
 import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.verdict.PairVerdict;
@@ -48,11 +49,13 @@ final class TableNotes {
         && cells.stream().noneMatch(cell -> cell.isSimulated() || cell.hasEmulatedDisk())) {
       notes.add("Times are measured.");
     }
-    if (cells.stream().anyMatch(AgedStore::isPrepared)) {
+    boolean isDistinct = workloads.experiment().hasDistinctRows();
+    if (!isDistinct && cells.stream().anyMatch(AgedStore::isPrepared)) {
       notes.add("The amplification of " + (hasLoad ? "" : "the load and of ") + "overwrites comes from the prepared "
           + "stores: one engine per design, without the cluster. It does not hold for inserts into an aged store.");
     }
-    if (metrics.stream().anyMatch(Metric::isLatency) && cells.stream().anyMatch(AgedStore::hardlyWritesInRun)
+    if (!isDistinct && metrics.stream().anyMatch(Metric::isLatency)
+        && cells.stream().anyMatch(AgedStore::hardlyWritesInRun)
         && table.undecidedPairs().noneMatch(pair -> pair.obstacle() == Obstacle.FEW_COMPACTIONS)) {
       notes.add("With under 10 % writes, the tails of gets depend on which compactions they happen to meet.");
     }
@@ -64,13 +67,18 @@ final class TableNotes {
       notes.add("Older peaks are those of all nodes together.");
     }
     notes.addAll(table.notes());
-    notes.addAll(general(workloads, table));
-    notes.add(departures(cells));
+    notes.addAll(isDistinct ? conditions(workloads, table) : general(workloads, table));
+    notes.add(departures(cells, isDistinct));
     notes.add(Headlines.hasBinding(table.rivals().summaries(), metrics) ? Headlines.BINDING : "");
     return notes.stream().filter(note -> !note.isEmpty()).toList();
   }
 
   private static List<String> general(RunRecord run, ValueTable table) {
+    return Stream.concat(conditions(run, table).stream(), remarks(run, table).stream()).toList();
+  }
+
+  /// What the values mean.
+  private static List<String> conditions(RunRecord run, ValueTable table) {
     List<Metric> metrics = table.metrics();
     List<CellSummary> summaries = table.rivals().summaries();
     List<String> notes = new ArrayList<>();
@@ -98,6 +106,9 @@ final class TableNotes {
       notes.add("The saturation throughput estimates the request rate that would keep the disk fully busy: the offered "
           + "rate over the disk's utilisation.");
     }
+    if (metrics.stream().anyMatch(Saturation::includes)) {
+      notes.add("Throughput is the load that fills the disk.");
+    }
     if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
       notes.add(Footprint.CACHED);
     }
@@ -113,6 +124,13 @@ final class TableNotes {
     if (metrics.stream().anyMatch(Metric::isTimed)) {
       new FreeTime(run).note().ifPresent(notes::add);
     }
+    return notes;
+  }
+
+  /// Why values are not compared, and for which data they hold.
+  private static List<String> remarks(RunRecord run, ValueTable table) {
+    List<Metric> metrics = table.metrics();
+    List<String> notes = new ArrayList<>();
     List<PairVerdict> uncompared =
         table.ranked().filter(Value::isUncompared).flatMap(value -> value.verdicts().stream()).toList();
     if (uncompared.stream().anyMatch(pair -> pair.obstacle() == Obstacle.NEEDS_REPEATS)) {
@@ -171,13 +189,14 @@ final class TableNotes {
   }
 
   /// Where the run is not what YCSB's own client would do.
-  private static String departures(List<Cell> cells) {
+  private static String departures(List<Cell> cells, boolean isBrief) {
     List<String> clauses = new ArrayList<>();
     if (cells.stream().anyMatch(TableNotes::hasBlindUpdates)) {
-      clauses.add("blind updates write the whole record without reading it" + extent(cells));
+      clauses.add((isBrief ? "updates are blind" : "blind updates write the whole record without reading it")
+          + extent(cells));
     }
     if (cells.stream().anyMatch(AgedStore::isAged)) {
-      clauses.add("each store is first aged by overwrites");
+      clauses.add(isBrief ? "stores are aged" : "each store is first aged by overwrites");
     }
     return clauses.isEmpty() ? "" : "Unlike in YCSB, " + String.join(", and ", clauses) + ".";
   }

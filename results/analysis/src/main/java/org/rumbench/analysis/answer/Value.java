@@ -61,7 +61,11 @@ public record Value(
 
   /// That of a design which has no cell at a point.
   public static Value notRun(Metric metric, String point, String design) {
-    return new Value(metric, point, design, NO_ESTIMATE, Placing.NONE, List.of(), List.of(), Absence.NOT_RUN, 0, false);
+    return absent(metric, point, design, Absence.NOT_RUN);
+  }
+
+  static Value absent(Metric metric, String point, String design, Absence absence) {
+    return new Value(metric, point, design, NO_ESTIMATE, Placing.NONE, List.of(), List.of(), absence, 0, false);
   }
 
   /// The no-op engine's latency, if it ran at the point and the rate of these designs.

@@ -6,16 +6,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.answer.DistinctRows.Pick;
 import org.rumbench.analysis.answer.ValueTable.Column;
 import org.rumbench.analysis.answer.ValueTable.Field;
 import org.rumbench.analysis.answer.ValueTable.Orientation;
 import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.Footprint;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.OfferedRate;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Names;
@@ -58,6 +62,9 @@ final class WorkloadTable {
     sections.add(new Section("Write amplification", Metric.ENGINE_WRITE));
     sections.add(new Section(
         "Space amplification, mean (peak)", "%s (%s)", List.of(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK)));
+    if (run.experiment().hasDistinctRows()) {
+      sections.add(new Section("Memory per key, B", Metric.MEMORY_PER_KEY));
+    }
     Metric reads = SimulatedDisks.shown(run, Metric.REQUEST_FILE_READS);
     String source = SimulatedDisks.countsReads(reads) ? "Disk" : "File";
     sections.add(new Section(source + " reads per get or scan, at one replica", reads));
@@ -66,7 +73,7 @@ final class WorkloadTable {
       sections.add(new Section("Read latency p99 / p99.9, ms", "%s / %s", List.of(Metric.READ_P99, Metric.READ_P999)));
     }
     for (Metric metric : named) {
-      if (!metrics().contains(metric) && !READS.contains(metric) && !isOfLoad(metric)) {
+      if (!metrics().contains(Saturation.shown(run.cells(), metric)) && !READS.contains(metric) && !isOfLoad(metric)) {
         String unit = metric.unit().matches("×?") ? "" : ", " + metric.unit();
         String direction = metric.isMoreBetter() ? " (higher is better)" : "";
         sections.add(new Section(Headlines.title(metric) + unit + direction, metric));
@@ -79,7 +86,9 @@ final class WorkloadTable {
   static boolean fits(RunRecord run) {
     List<Cell> points = Groups.grouped(run.cells().stream().filter(Cell::isComplete).toList(), Cell::pointName)
         .values().stream().map(List::getFirst).filter(cell -> !isAgeing(run, cell)).toList();
-    return points.stream().map(WorkloadTable::workload).distinct().count() > 1
+    // An ageing has the load, and so is a second workload if every quantity has its row.
+    boolean hasAgeing = run.experiment().hasDistinctRows() && run.cells().stream().anyMatch(AgedStore::isPrepared);
+    return (hasAgeing || points.stream().map(WorkloadTable::workload).distinct().count() > 1)
         && points.stream().map(cell -> List.of(workload(cell), cell.durability())).distinct().count() == points.size();
   }
 
@@ -91,13 +100,19 @@ final class WorkloadTable {
     return cell.isComplete() && cell.phases().stream().allMatch(phase -> phase.name().equals(Phase.LOAD));
   }
 
-  /// The metric, and the one that stands for it in the row of the load.
+  /// The metric, and those that stand for it in the row of the load or at a point with another method.
   static Set<Metric> withLoad(Metric metric) {
-    return Set.copyOf(List.of(metric, OF_LOAD.getOrDefault(metric, metric)));
+    Metric plain = ofClosedLoop(metric);
+    return Stream.of(plain, OF_LOAD.getOrDefault(plain, plain))
+        .flatMap(each -> Stream.of(each, Saturation.of(each))).collect(Collectors.toSet());
+  }
+
+  private static Metric ofClosedLoop(Metric metric) {
+    return Saturation.of(Metric.MAX_THROUGHPUT).equals(metric) ? Metric.MAX_THROUGHPUT : metric;
   }
 
   static boolean isOfLoad(Metric metric) {
-    return OF_LOAD.containsValue(metric);
+    return OF_LOAD.containsValue(metric) || Saturation.of(Metric.LOAD_THROUGHPUT).equals(metric);
   }
 
   private static boolean isAgeing(RunRecord run, Cell cell) {
@@ -134,27 +149,38 @@ final class WorkloadTable {
   }
 
   private List<Row> rows(Section section) {
-    List<Metric> ofLoad = section.metrics.stream().filter(OF_LOAD::containsKey).map(OF_LOAD::get).toList();
-    boolean hasLoad = run.cells().stream().anyMatch(WorkloadTable::isLoadAlone);
+    List<Metric> metrics = section.metrics.stream().map(WorkloadTable::ofClosedLoop).toList();
+    List<Metric> ofLoad = metrics.stream().filter(OF_LOAD::containsKey).map(OF_LOAD::get).toList();
+    Map<Boolean, List<List<CellSummary>>> byLoad = rivals.points().stream()
+        .collect(Collectors.partitioningBy(point -> point.stream().anyMatch(each -> isLoadAlone(each.shown()))));
+    DistinctRows choice = new DistinctRows(byLoad.getOrDefault(false, List.of()));
+    List<Pick> picks = run.experiment().hasDistinctRows() ? choice.of(metrics.getFirst()) : choice.all();
+    boolean hasLoad = !byLoad.getOrDefault(true, List.of()).isEmpty();
     List<Row> rows = new ArrayList<>();
     for (List<CellSummary> point : rivals.points()) {
-      String name = point.getFirst().pointName();
-      if (point.stream().anyMatch(each -> isLoadAlone(each.shown()))) {
-        row(section, name, point, ofLoad).ifPresent(rows::add);
-        continue;
+      if (byLoad.getOrDefault(true, List.of()).contains(point)) {
+        row(section, new Pick(point), atPoint(point, ofLoad)).ifPresent(rows::add);
+      } else if (!hasLoad && point.stream().anyMatch(each -> isAgeing(run, each.shown()))) {
+        // A prepared store was loaded before it was aged, but the throughput of one node is not the cluster's.
+        List<Metric> shown =
+            atPoint(point, ofLoad).stream().filter(each -> !each.equals(Metric.LOAD_THROUGHPUT)).toList();
+        row(section, new Pick(LOAD, point, point), shown).ifPresent(rows::add);
       }
-      // A prepared store was loaded before it was aged.
-      if (!hasLoad && ofLoad.contains(Metric.ENGINE_WRITE_LOAD)
-          && point.stream().anyMatch(each -> isAgeing(run, each.shown()))) {
-        row(section, LOAD, point, ofLoad).ifPresent(rows::add);
-      }
-      row(section, name, point, section.metrics).ifPresent(rows::add);
+      picks.stream().filter(pick -> pick.place().equals(point))
+          .forEach(pick -> row(section, pick, atPoint(pick.point(), metrics)).ifPresent(rows::add));
     }
     return rows;
   }
 
+  private static List<Metric> atPoint(List<CellSummary> point, List<Metric> metrics) {
+    List<Cell> cells = point.stream().flatMap(each -> each.cells().stream()).toList();
+    return metrics.stream().map(metric -> Saturation.shown(cells, metric)).toList();
+  }
+
   /// Empty if no design has the first metric. The second of a pair is left out if no design has it.
-  private Optional<Row> row(Section section, String name, List<CellSummary> point, List<Metric> metrics) {
+  private Optional<Row> row(Section section, Pick pick, List<Metric> metrics) {
+    String name = pick.name();
+    List<CellSummary> point = pick.point();
     List<Metric> shown = metrics.stream()
         .takeWhile(metric -> point.stream().anyMatch(each -> each.estimate(metric).isPresent())).toList();
     if (shown.size() < metrics.size()) {
@@ -167,12 +193,25 @@ final class WorkloadTable {
       return Optional.empty();
     }
     List<Field> fields = designs.stream()
-        .map(design -> shown.stream().map(metric -> Value.of(rivals, metric, design, point, name)).toList())
+        .map(design -> shown.stream().map(metric -> value(metric, design, pick)).toList())
         .map(values -> new Field(values, shown.size() > 1 ? section.form : "%s"))
         .toList();
     boolean lacksP999 = metrics.contains(Metric.READ_P999) && !shown.contains(Metric.READ_P999);
-    String qualifier = qualifier(point, shown.getFirst()) + (lacksP999 ? ", p99" : "");
+    boolean isClosedLoop = shown.contains(Metric.MAX_THROUGHPUT) && !section.metrics.contains(Metric.MAX_THROUGHPUT);
+    String qualifier =
+        qualifier(point, shown.getFirst()) + (lacksP999 ? ", p99" : "") + (isClosedLoop ? " (closed loop)" : "");
     return Optional.of(new Row(section.title, name + qualifier, "", fields, ""));
+  }
+
+  /// A design that cannot run a workload says so, also where its ageing has the values of the others.
+  private Value value(Metric metric, String design, Pick pick) {
+    Value own = Value.of(rivals, metric, design, pick.point(), pick.name());
+    if (metric.equals(Metric.MEMORY_PER_KEY) && own.isPresent() && run.experiment().hasDistinctRows()
+        && Footprint.cachesItsTree(design)) {
+      return Value.absent(metric, pick.name(), design, Absence.CACHED_TREE);
+    }
+    return own.isPresent() ? own : Optional.of(Value.of(rivals, metric, design, pick.place(), pick.name()))
+        .filter(value -> !value.isPresent()).orElse(own);
   }
 
   /// Says that the reads are scans, and at which rate a latency was measured.

@@ -33,7 +33,7 @@ final class WorkloadText {
             sentence(table, new Subject("write amplification", Metric.ENGINE_WRITE, Metric.ENGINE_WRITE_LOAD),
                 new Subject("mean space amplification", Metric.ENGINE_SPACE_MEAN)),
             sentence(table, new Subject(SimulatedDisks.countsReads(reads) ? "disk reads" : "file reads", reads),
-                new Subject(timing + "throughput", throughput, Metric.LOAD_THROUGHPUT)),
+                new Subject(timing + "throughput", List.copyOf(WorkloadTable.withLoad(throughput)))),
             sentence(table, new Subject(timing + "read p99", Metric.READ_P99), new Subject("p99.9", Metric.READ_P999)))
         .filter(sentence -> !sentence.isEmpty()).toList();
     return sentences.isEmpty() ? List.of("The table gives the costs under each workload.") : sentences;
@@ -83,7 +83,7 @@ final class WorkloadText {
 
   private static String workloads(List<Value> values) {
     List<String> names = values.stream()
-        .map(value -> value.point().replaceFirst("^YCSB ", "") + (value.hasWarning() ? "*" : ""))
+        .map(value -> value.point().replaceAll("^YCSB |(?<=^Updates) \\(.*", "") + (value.hasWarning() ? "*" : ""))
         .toList();
     return String.join(names.stream().anyMatch(name -> name.contains(",")) ? "; " : ", ", names);
   }

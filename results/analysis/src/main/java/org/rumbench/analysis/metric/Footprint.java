@@ -76,8 +76,13 @@ public final class Footprint {
   /// key, or for each 4 KiB of data. An external engine does not say where its index is.
   public static boolean hasIndexInCache(CellSummary summary) {
     return summary.measured().stream().filter(cell -> bytesPerKey(cell).isPresent())
-        .anyMatch(cell -> cell.hasMark(MarkKind.OWN_COUNTERS) || cell.design().equals("wisckey")
+        .anyMatch(cell -> cell.hasMark(MarkKind.OWN_COUNTERS) || cachesItsTree(cell.design())
             || !hasWholeIndex(cell));
+  }
+
+  /// Whether a design is known to read its tree of keys through the cache.
+  public static boolean cachesItsTree(String design) {
+    return design.equals("wisckey");
   }
 
   private static boolean hasWholeIndex(Cell cell) {

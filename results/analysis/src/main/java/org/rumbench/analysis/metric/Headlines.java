@@ -60,12 +60,14 @@ public final class Headlines {
   }
 
   /// The metric itself; but a run that stored no mean space shows the space at the end, under that name, and one whose
-  /// only closed loop is the phase `run` shows the throughput of that.
+  /// only closed loop is the phase `run` shows the throughput of that. A [Saturation] replaces a closed loop.
   public static Metric shown(RunRecord run, Metric metric) {
     if (metric.equals(Metric.MAX_THROUGHPUT) && isClosedInRun(run)) {
       return THROUGHPUT_OF_RUN;
     }
-    return metric.equals(Metric.ENGINE_SPACE_MEAN) && !hasMeanSpace(run) ? Metric.ENGINE_SPACE : metric;
+    return metric.equals(Metric.ENGINE_SPACE_MEAN) && !hasMeanSpace(run)
+        ? Metric.ENGINE_SPACE
+        : Saturation.shown(run.cells(), metric);
   }
 
   private static boolean isClosedInRun(RunRecord run) {

@@ -47,7 +47,7 @@ public final class Intervals {
       case MEAN_SPACE -> window.map(SteadyWindow::space);
       case GET_READS, REQUEST_READS ->
           window.map(each -> SimulatedDisks.countsReads(metric) ? each.diskReads() : each.fileReads());
-      case DISK_LOAD -> LoadInterval.of(metric, cell);
+      case DISK_LOAD, SATURATION -> LoadInterval.of(metric, cell);
       default -> Optional.ofNullable(metric.spec().phase()).flatMap(cell::phase)
           .flatMap(phase -> metric.pairedFigure().flatMap(figure -> figure.interval(phase)));
     };

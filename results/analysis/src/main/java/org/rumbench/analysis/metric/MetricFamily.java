@@ -59,6 +59,8 @@ public enum MetricFamily {
   LADDER_RATE,
   /// The load that fills a modelled disk.
   DISK_LOAD,
+  /// The same in place of a closed loop.
+  SATURATION,
   /// The mean space of a step.
   STEP_SPACE(MetricFamily.WRITE_MARGIN, 0, SPACE),
   MEDIAN_LATENCY,
@@ -122,6 +124,8 @@ public enum MetricFamily {
       case "reads.bytes-per-request" -> REQUEST_BYTES;
       case "ladder.space", "ladder.disk-load-space" -> STEP_SPACE;
       case LoadInterval.KEY -> DISK_LOAD;
+      case "saturation.throughput" -> SATURATION;
+      case "saturation.load-throughput" -> LOAD_THROUGHPUT;
       case String _ when key.matches("ladder\\..*rate.*") -> LADDER_RATE;
       case String _ when key.contains("device-") -> DEVICE_IO;
       case String _ when key.contains("memory") -> OTHER_MEMORY;

@@ -9,6 +9,7 @@ import org.rumbench.analysis.metric.Footprint;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.MetricFamily.Trait;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Direction;
 import org.rumbench.result.LatencySummary;
@@ -49,7 +50,7 @@ public record Margin(double fraction, double negligible) {
   static Margin ofSeeds(Metric metric, List<CellSummary> pair) {
     boolean isSimulated = pair.stream().allMatch(each -> each.shown().isSimulated());
     if (metric.isTimed()) {
-      return new Margin(isSimulated ? Math.max(ofSimulatedTime(metric, pair), ofTimedScans(pair)) : NONE, 0);
+      return new Margin(isSimulated ? Math.max(ofSimulatedTime(metric, pair), ofTimedScans(metric, pair)) : NONE, 0);
     }
     if (!isSimulated && metric.family().has(Trait.SET_BY_ONE_COMPACTION)) {
       return new Margin(NONE, 0);
@@ -70,9 +71,11 @@ public record Margin(double fraction, double negligible) {
         .anyMatch(cell -> AgedStore.hasFewWrites(cell) || AgedStore.countedGrowth(cell).isPresent());
   }
 
-  /// The timed phases meet only the shape that the last burst left.
-  private static double ofTimedScans(List<CellSummary> pair) {
-    return pair.stream().anyMatch(each -> AgedStore.scanCycles(each.shown()).isPresent()) ? 1 : 0;
+  /// The timed phases meet only the shape that the last overwrites left. A saturation throughput covers all shapes.
+  private static double ofTimedScans(Metric metric, List<CellSummary> pair) {
+    boolean hasOneShape = pair.stream().anyMatch(each -> AgedStore.scanCycles(each.shown()).isPresent()
+        || (AgedStore.isPrepared(each.shown()) && each.onlyScans()));
+    return hasOneShape && !Saturation.includes(metric) ? 1 : 0;
   }
 
   private static double ofCount(Metric metric, List<CellSummary> pair) {
@@ -89,13 +92,17 @@ public record Margin(double fraction, double negligible) {
     }
     PairedFigure figure = metric.pairedFigure().orElse(null);
     if (figure == null) {
-      return ofFamily(metric, pair);
+      return metric.family() == MetricFamily.SATURATION ? ofThroughput(pair) : ofFamily(metric, pair);
     }
     return switch (figure.statistic()) {
-      case THROUGHPUT -> isSmall(pair) ? 0.5 : 0.25;
+      case THROUGHPUT -> ofThroughput(pair);
       case P50 -> 0.1;
       case P95, P99, P999 -> ofTail(samplesBeyond(metric, figure, pair));
     };
+  }
+
+  private static double ofThroughput(List<CellSummary> pair) {
+    return isSmall(pair) ? 0.5 : 0.25;
   }
 
   /// A factor of 3 for a study's metric. A seed may add its only event, so a value of 0 decides only where any other is

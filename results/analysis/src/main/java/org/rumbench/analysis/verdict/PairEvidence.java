@@ -49,6 +49,9 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
 
   PairVerdict verdict() {
     PairVerdict pair = ofEvidence();
+    if (isTailOfChance()) {
+      return barred(pair, Obstacle.FEW_COMPACTIONS);
+    }
     if (pair.isDecided()) {
       return losesByChance(pair.isWorse() ? subject : reference) ? barred(pair, Obstacle.FEW_COMPACTIONS) : pair;
     }
@@ -73,6 +76,13 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
       double ratio, @Nullable RatioInterval interval, Basis basis, double margin, Outcome outcome, Bar bar) {
     return new PairVerdict(
         metric, subject, reference, ratio, interval, basis, margin, outcome, warnings(), bar.obstacle, bar.reason);
+  }
+
+  /// Every workload of a prepared store starts at one point of its compaction cycle, which few writes do not leave.
+  private boolean isTailOfChance() {
+    return isTail() && OfferedRate.phaseOf(metric).equals(Phase.RUN) && subject.sweep().equals(reference.sweep())
+        && both().anyMatch(each -> AgedStore.isPrepared(each.shown()) && AgedStore.hardlyWritesInRun(each.shown())
+            && each.median(Metric.COMPACTION_CYCLES) < CompactionCycles.ENOUGH);
   }
 
   /// With few writes, a design's tail of gets depends on whether a large compaction happened to fall into the phase.

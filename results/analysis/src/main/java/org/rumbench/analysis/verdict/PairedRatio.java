@@ -12,6 +12,7 @@ import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.Repeats;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.analysis.metric.SharedDrift;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
@@ -117,8 +118,9 @@ public record PairedRatio(
     if (summary.warnings(metric).contains(MarkKind.CACHED_READS)) {
       return Optional.of("did not read from the device");
     }
-    if ((metric.family() == MetricFamily.LADDER_RATE || metric.family() == MetricFamily.DISK_LOAD)
-        && summary.warnings(metric).contains(MarkKind.HARNESS_LIMIT)) {
+    boolean isOfDisk = metric.family() == MetricFamily.LADDER_RATE || metric.family() == MetricFamily.DISK_LOAD
+        || Saturation.includes(metric);
+    if (isOfDisk && summary.warnings(metric).contains(MarkKind.HARNESS_LIMIT)) {
       return Optional.of("saturated the CPU before the disk");
     }
     if (summary.cells().stream().anyMatch(cell -> Repeats.isAtCeiling(cell, metric))) {

@@ -12,6 +12,8 @@ public enum Absence {
   FEW_SAMPLES("few samples", true),
   FEW_WRITES("too few writes", true),
   NOT_COUNTED("not counted", true),
+  /// The index shares the cache with the values, so the memory per key would leave it out.
+  CACHED_TREE("tree is cached", true),
   /// The ageing of a prepared store has the value, or the cells that start from that store have it.
   ELSEWHERE("prepared store", false),
   NO_READS("no reads", false),

@@ -28,7 +28,7 @@ class StaleAnswerTest {
     var plan = new RunFixture.Plan("r", 7, DESIGNS, KEY, List.of("one", "all"), 1, 8, 2_000, "", "");
     RunRecord run = RunFixture.write(new RunStore(Files.createTempDirectory(root, "runs")), plan).record();
     var experiment = new Experiment("r", "", "", DESIGNS, List.of(KEY), 1, null, null, figures,
-        new AnswerSpec(asked, null), null, null, null, null, null, null, "");
+        new AnswerSpec(asked, null, null), null, null, null, null, null, null, "");
     RunRecord asking = RunRecord.sealed(run.id(), run.provenance(), experiment, run.floor(), run.cells());
     return RunAnswer.of(ChangedRuns.cells(asking, cell ->
         ChangedRuns.staleReads(ChangedRuns.simulated(cell), cell.sweep().containsValue("one") ? staleReads : 0)

@@ -170,6 +170,7 @@ public final class Settings {
           .atMost(1_000).perRun("use repeats"),
       CommonRate.FORECAST,
       CommonRate.ACROSS_POINTS,
+      CommonRate.SATURATION,
       REPLACE_SECONDS,
       MethodKeys.DRIVER_COST,
       MethodKeys.REQUESTS_FIRST,

@@ -25,7 +25,6 @@ import org.rumbench.harness.plan.Rule;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
-import org.rumbench.harness.plan.method.PhaseLength;
 import org.rumbench.harness.plan.method.PlannedPoint;
 import org.rumbench.harness.plan.sizing.AutoMemory;
 import org.rumbench.harness.plan.sizing.ClusterSize;
@@ -72,6 +71,7 @@ public final class KeyEffects {
     Set<Assignment> effective = new HashSet<>();
     Set<String> usedKeys = new HashSet<>();
     Map<Assignment, String> reasons = new LinkedHashMap<>();
+    Set<Assignment> ofLoads = new HashSet<>(); // Those whose reason is that of a point without phases.
     for (PlannedPoint point : points) {
       if (point.designs().isEmpty()) {
         notices.add("point " + point.label().get(Goal.POINT) + " is skipped: "
@@ -88,8 +88,11 @@ public final class KeyEffects {
         }
         if (reason == null || isOverriddenOnPurpose(each, point)) {
           effective.add(each);
-        } else if (!reasons.containsKey(each) || scope.whyUnused(each) == null) {
+        } else if (!reasons.containsKey(each) || scope.whyUnused(each) == null || ofLoads.remove(each)) {
           reasons.put(each, reason); // A point that would have read the value has the more useful reason.
+          if (point.phases().isEmpty()) {
+            ofLoads.add(each);
+          }
         }
       }
     }
@@ -170,8 +173,7 @@ public final class KeyEffects {
       }
       return "a trace is replayed";
     }
-    boolean isMeantForSize = key.equals(AutoMemory.DEEP_TREE.name()) || key.equals(PhaseLength.OVERWRITES.name());
-    if (isMeantForSize && !WorkloadSettings.DATA_BYTES.isOn(point.configuration())
+    if (key.equals(AutoMemory.DEEP_TREE.name()) && !WorkloadSettings.DATA_BYTES.isOn(point.configuration())
         && (value.layer() == Layer.SETTINGS || value.layer() == Layer.POINT)) {
       return null;
     }
@@ -196,7 +198,8 @@ public final class KeyEffects {
         .findFirst().map(other -> (value.layer() == Layer.POINT ? "a point's value is " : "") + "overridden by "
             + (other.key().equals(key) || other.key().equals(KeyNames.sharedKeyOf(key))
                 ? nameOf(other.layer()) : other.key()))
-        .or(() -> point.settings().ruleOf(setting).filter(rule -> rule == Rule.TRACE_PHASES && key.endsWith(".seconds"))
+        .or(() -> point.settings().ruleOf(setting)
+            .filter(rule -> rule == Rule.CLOSED_LOOP || (rule == Rule.TRACE_PHASES && key.endsWith(".seconds")))
             .map(rule -> rule.reason))
         .orElse("other settings imply " + setting + "=" + actual);
     if (value.layer() == Layer.SWEEP) {
@@ -219,9 +222,9 @@ public final class KeyEffects {
   private static boolean isOverriddenOnPurpose(Assignment value, PlannedPoint point) {
     String setting = settingOf(value);
     boolean isOfWorkloadFile = value.key().startsWith(KeyNames.YCSB_PREFIX) || setting.equals(WorkloadSettings.RECORDS);
-    // A given duration is meant to replace the one that the samples would choose.
-    boolean isOfSamples = setting.equals(PhaseLength.SAMPLES.name());
-    if (point.settings().ruleOf(setting).filter(rule -> isOfSamples || ANNOUNCED.contains(rule)).isPresent()) {
+    // A given duration is meant to replace the one that samples or overwrites would choose.
+    if (point.settings().ruleOf(setting).filter(rule -> rule == Rule.FIXED_LENGTH || ANNOUNCED.contains(rule))
+        .isPresent()) {
       return true;
     }
     return value.layer().compareTo(Layer.POINT) < 0

@@ -144,7 +144,9 @@ final class KeyScope {
     String name = phase.name();
     if (!point.phases().contains(phase)) {
       boolean isOmitted = PlanExtension.ALL.stream().anyMatch(extension -> extension.omits(settings, phase));
-      return when(!isOmitted || value.layer() != Layer.PHASE, "phase " + name + " is not run");
+      // The settings of a closed loop are there for the runs that keep it.
+      Layer highest = CommonRate.SATURATION.in(settings) ? Layer.SETTINGS : Layer.PHASE;
+      return when(!isOmitted || value.layer().compareTo(highest) > 0, "phase " + name + " is not run");
     }
     return switch (field) {
       case "rate", "commonShare", "rateShare", "rateOf" -> !Key.isOff(value.text()) ? ofRate(phase, field, value.layer()) : null;

@@ -147,6 +147,11 @@ public record ExperimentFile(
     return document.get("timings").booleanOr(!phases.isEmpty());
   }
 
+  /// Whether its table of workloads has one row for each distinct quantity.
+  public boolean hasDistinctRows() {
+    return answer != null && Boolean.TRUE.equals(answer.distinct());
+  }
+
   /// Whether its answer, its figures or a goal at a point ask for the writes or the throughput of the load.
   public boolean showsLoad(String point) {
     Stream<String> ofGoals = goals.stream()

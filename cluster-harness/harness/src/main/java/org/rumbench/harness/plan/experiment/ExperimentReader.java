@@ -143,7 +143,7 @@ public final class ExperimentReader {
     if (node.isAbsent()) {
       return null;
     }
-    node.allowOnly(List.of("metrics", "compare"));
+    node.allowOnly(List.of("metrics", "compare", "distinct"));
     List<String> keys = node.get("metrics").list().stream().map(each -> GoalReader.metric(each, metrics).key()).toList();
     if (keys.isEmpty() || keys.size() > 8) {
       throw node.error("name one to eight metrics, as in {metrics: [engine-write]}");
@@ -158,7 +158,8 @@ public final class ExperimentReader {
     if (compare.equals("sweep") && !root.has("sweep") && !root.has("points")) {
       throw node.get("compare").error("nothing is swept; add a sweep or points");
     }
-    return new AnswerSpec(keys, compare.isEmpty() ? null : compare);
+    boolean isDistinct = node.get("distinct").booleanOr(false);
+    return new AnswerSpec(keys, compare.isEmpty() ? null : compare, isDistinct ? true : null);
   }
 
   private static Map<String, Integer> lines(YamlValue root) {

@@ -43,9 +43,9 @@ public final class MethodKeys {
   static final Key<Boolean> SHARP = Key.bool("workload.sharp", false,
       "count twelve overwrites for narrow intervals, unless workload.overwrites is set or the workload changes the "
           + "set of records; --what-if turns it on").with(Key.Trait.SWITCH);
-  static final Key<Long> AUTO_OVERWRITES = Key.count("workload.autoOverwrites", 0,
+  public static final Key<Long> AUTO_OVERWRITES = Key.count("workload.autoOverwrites", 0,
       "count this many overwrites where workload.sharp would count twelve, unless --set gives that; a large "
-          + "cluster counts only those that make 300,000 writes, but at least three; 0: off")
+          + "cluster that ages itself counts only those that make 300,000 writes, but at least three; 0: off")
       .atMost(1_000).with(Key.Trait.SWITCH);
   /// Counts as an external cluster must, which cannot wait for compaction without a flush.
   static final Key<Boolean> FORCED_FLUSHES = Key.bool("workload.forcedFlushes", false,
@@ -53,14 +53,14 @@ public final class MethodKeys {
           + "with an external cluster").with(Key.Trait.SWITCH);
   public static final Key<String> PREPARED = Key.choice("workload.prepared", "off",
       List.of("off", "auto", "on", "large"),
-      "age a single engine per design, count write and space amplification there, and start every replica from its "
+      "age one node per design, count write and space amplification there, and start every replica from its "
           + "files; auto: with --data; large: with --data of at least 500 MB or 500,000 records")
       .with(Key.Trait.SWITCH);
   public static final Key<Boolean> FIT_WARM_UP = Key.bool("workload.fitWarmUp", false,
       "unless they are set, choose workload.ageing and workload.overwrites for a workload with under 10 % writes: "
           + "age its store, and let one that inserts add only half of the data; without timings, read directly only "
           + "for scans");
-  static final Key<Boolean> LOAD_ONLY = Key.bool("workload.loadOnly", false,
+  public static final Key<Boolean> LOAD_ONLY = Key.bool("workload.loadOnly", false,
       "no ageing, amplification phase or prepared store follows the load, whatever else is set; for a point with "
           + "phases: []").with(Key.Trait.SWITCH);
   public static final Key<Long> JIT_SECONDS = Key.count("jvm.jitWarmUpSeconds", 0,
@@ -133,6 +133,11 @@ public final class MethodKeys {
     if (AGEING.isOn(settings) && !TraceSettings.isOn(settings)
         && WriteMix.growsSlowly(WorkloadSettings.workload(settings))) {
       derived.put(OVERWRITES.name(), Double.toString(AgedStore.COUNTED_GROWTH));
+      if (PREPARED.in(settings).equals("on") && point.isVaried(WorkloadSettings.SPEC)
+          && !point.isVaried(OVERWRITES.name())) {
+        // The run's value is for the ageing. As a number of inserts, it would raise the memory of every point.
+        point.replace(Rule.METHOD, Map.of(OVERWRITES.name(), Double.toString(AgedStore.COUNTED_GROWTH)));
+      }
     }
     if (FIT_WARM_UP.in(settings) && !TraceSettings.isOn(settings)) {
       derived.putAll(fitted(settings));

@@ -90,6 +90,11 @@ public record PlannedCell(
     return new PlannedCell(design, sweep, repeat, configuration.with(changes), phases, role, script);
   }
 
+  /// It with another method.
+  public PlannedCell with(CellScript other) {
+    return new PlannedCell(design, sweep, repeat, configuration, phases, role, other);
+  }
+
   /// It with only some of its phases.
   public PlannedCell withPhases(List<PhasePlan> kept) {
     return new PlannedCell(design, sweep, repeat, configuration, kept, role, script);
@@ -97,7 +102,7 @@ public record PlannedCell(
 
   /// It without idle priority.
   public PlannedCell atNormalPriority() {
-    return new PlannedCell(design, sweep, repeat, configuration, phases, role, script.withIdlePriority(false));
+    return with(script.withIdlePriority(false));
   }
 
   /// What a cell is for.

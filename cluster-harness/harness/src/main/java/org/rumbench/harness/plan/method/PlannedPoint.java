@@ -32,6 +32,11 @@ public record PlannedPoint(
     return new PlannedPoint(named, designs, phases, settings, configuration, workload, script);
   }
 
+  /// It with other settings, which describe the same workload.
+  public PlannedPoint with(Configuration other) {
+    return new PlannedPoint(label, designs, phases, settings, other, workload, script);
+  }
+
   public PlannedPoint with(CellScript other) {
     return new PlannedPoint(label, designs, phases, settings, configuration, workload, other);
   }

@@ -6,14 +6,17 @@ import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlanExtension;
 import org.rumbench.harness.plan.PointSettings;
 import org.rumbench.harness.plan.Rule;
+import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.harness.plan.engines.SpaceLadders;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.MethodChoice;
 import org.rumbench.harness.plan.method.MethodKeys;
 import org.rumbench.harness.plan.method.PhaseLength;
 import org.rumbench.harness.plan.method.ReferenceBatch;
@@ -29,10 +32,13 @@ import org.rumbench.harness.plan.sizing.ValueSizes;
 import org.rumbench.harness.plan.store.DeviceSettings;
 import org.rumbench.harness.plan.store.Emulation;
 import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.plan.store.PlannedChanges;
+import org.rumbench.harness.plan.store.PlannedFaults;
 import org.rumbench.harness.plan.workload.PhaseWork;
 import org.rumbench.harness.plan.workload.TracePhases;
 import org.rumbench.harness.plan.workload.TraceSettings;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
+import org.rumbench.result.Phase;
 
 /// Applies the [Rule]s to the points of one experiment. Each stage reads only what the earlier ones have derived. One
 /// owner.
@@ -73,6 +79,7 @@ final class Stages {
       deriveForStudy(point, extension);
     }
     DeviceSettings.deriveBurst(point);
+    deriveSaturation(point, listed);
     List<PhasePlan> running = PlanExtension.withoutOmitted(point.current(), listed);
     List<PhasePlan> phases = TracePhases.derive(point, running, showsTimings(point));
 
@@ -85,6 +92,34 @@ final class Stages {
     deriveCollector(point);
     JvmMemory.derive(point, phases, measured);
     return phases;
+  }
+
+  /// Keeps the closed loops where the user asks for one, or where disk time does not grow in step with the rate.
+  private void deriveSaturation(PointSettings point, List<PhasePlan> phases) {
+    Configuration settings = point.current();
+    if (!CommonRate.SATURATION.in(settings)) {
+      return;
+    }
+    boolean asksForLoop =
+        Concurrency.asksForThreads(settings) || experiment.phases().stream().anyMatch(phase -> needsLoop(point, phase));
+    boolean isProportional = settings.target().hasVirtualTime() && DeviceSettings.isOn(settings)
+        && !Concurrency.changesBytes(settings) && !TraceSettings.isOn(settings)
+        && !PlannedFaults.needsInjection(settings) && !PlannedChanges.mayChange(settings)
+        && StudyPlan.all(settings).findAny().isEmpty();
+    boolean canGauge = phases.isEmpty()
+        || (phases.stream().anyMatch(phase -> phase.name().equals(Phase.RUN) && !phase.isClosed(settings))
+            && !new MethodChoice(settings, List.of()).script().warmUp().isEmpty()
+            && settings.longOf(Phase.RUN + ".operations") == 0);
+    if (asksForLoop || !isProportional || !canGauge) {
+      point.replace(Rule.CLOSED_LOOP, Map.of(CommonRate.SATURATION.name(), "false"));
+    }
+  }
+
+  private static boolean needsLoop(PointSettings point, PhasePlan phase) {
+    Configuration settings = point.current();
+    return phase.isClosed(settings)
+        ? point.setFrom(Layer.COMMAND_LINE).keySet().stream().anyMatch(key -> key.startsWith(phase.name() + "."))
+        : phase.takesShare(settings) || PhaseWork.ownMix(settings, phase).isPresent();
   }
 
   private static void deriveCollector(PointSettings point) {

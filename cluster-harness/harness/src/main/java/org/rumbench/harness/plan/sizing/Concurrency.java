@@ -137,10 +137,14 @@ public final class Concurrency {
     Configuration settings = point.current();
     if (settings.target().hasVirtualTime() && DeviceSettings.isOn(settings) && !changesBytes(settings)
         && new MethodChoice(settings, phases).script().pausesLoad()) {
-      long fitting = SIMULATED_LOAD_BYTES / Math.max(1, WorkloadSettings.workload(settings).meanRecordBytes());
-      point.derive(Rule.QUEUE_DEPTH, MethodKeys.IN_FLIGHT.name(),
-          Math.max(MethodKeys.IN_FLIGHT.in(settings), Math.min(fitting, SIMULATED_LOAD_IN_FLIGHT)));
+      point.derive(Rule.QUEUE_DEPTH, MethodKeys.IN_FLIGHT.name(), simulatedLoadInFlight(settings));
     }
+  }
+
+  /// The requests in flight with which a load saturates a simulated disk.
+  public static long simulatedLoadInFlight(Configuration settings) {
+    long fitting = SIMULATED_LOAD_BYTES / Math.max(1, WorkloadSettings.workload(settings).meanRecordBytes());
+    return Math.max(MethodKeys.IN_FLIGHT.in(settings), Math.min(fitting, SIMULATED_LOAD_IN_FLIGHT));
   }
 
   /// A read that waits for the device or an external engine must not hold up the event loop, which would also run one

@@ -39,7 +39,11 @@ public final class DataSize {
   public static final Key<Boolean> FILL_TREE = Key.bool("workload.fillTree", false,
       "choose workload.records so that the data of each node are twice the base level, eight write buffers and four "
           + "times the cache of every design at every point, unless records or " + DATA_BYTES + " are set");
-  public static final List<Key<?>> SETTINGS = List.of(DATA_BYTES, FILL_TREE);
+  static final Key<Long> MAX_RECORDS = Key.count("workload.maxRecords", 0,
+      "most records of each node that an experiment's own " + DATA_BYTES + " makes; --data has no such bound; 0: none")
+      .with(Key.Trait.SWITCH);
+
+  public static final List<Key<?>> SETTINGS = List.of(DATA_BYTES, FILL_TREE, MAX_RECORDS);
 
   /// Then a slice of the usual warm-up fills a write buffer more than twice.
   private static final int WRITE_BUFFERS = 8;
@@ -66,7 +70,9 @@ public final class DataSize {
     long recordBytes = spec.meanRecordBytes();
     DATA_BYTES.require(DATA_BYTES.in(settings) >= recordBytes, settings,
         String.format(Locale.ROOT, "one record has %,d bytes; give more, with a unit, such as 20MB", recordBytes));
-    deriveRecords(point, Rule.DATA_BYTES, (double) DATA_BYTES.in(settings));
+    boolean isBounded = MAX_RECORDS.isOn(settings) && !point.isSet(DATA_BYTES.name(), Layer.POINT);
+    double maxBytes = isBounded ? (double) MAX_RECORDS.in(settings) * recordBytes : Double.POSITIVE_INFINITY;
+    deriveRecords(point, Rule.DATA_BYTES, Math.min((double) DATA_BYTES.in(settings), maxBytes));
   }
 
   /// Whether the number of records is set in the layer of [WorkloadSettings#DATA_BYTES], or in a higher one.

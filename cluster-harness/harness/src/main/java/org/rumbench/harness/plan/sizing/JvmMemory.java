@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.KeyNames;
@@ -16,6 +17,7 @@ import org.rumbench.harness.plan.PointSettings;
 import org.rumbench.harness.plan.Rule;
 import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.MethodChoice;
+import org.rumbench.harness.plan.method.MethodKeys;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.method.PlannedPoint;
 import org.rumbench.harness.plan.store.MemoryBudget;
@@ -53,6 +55,8 @@ public final class JvmMemory {
   /// The peak space amplification of files in memory.
   private static final int MAX_SPACE = 5;
 
+  /// The same without a closed loop, and so without a backlog.
+  private static final int MAX_SPACE_IF_KEEPING_UP = 3;
   /// The histograms of a client thread: those of failures and of all operations, and four for each kind of operation.
   /// A kind that reads before it writes has two more.
   private static final double CLIENT_BYTES = 0.5 * MIB;
@@ -66,16 +70,29 @@ public final class JvmMemory {
   private JvmMemory() {}
 
   public static void derive(PointSettings point, List<PhasePlan> phases, List<EngineFactory> designs) {
-    Configuration settings = point.current();
-    Map<String, String> least = MIN_HEAP.isOn(settings) ? Map.of(HEAP, MIN_HEAP.in(settings).toString()) : Map.of();
-    point.derive(Rule.JVM_MEMORY, needed(settings.with(least), phases, designs));
+    point.derive(Rule.JVM_MEMORY, chosen(point, point.current(), phases, designs));
+  }
+
+  /// The two settings, unless they are set, for a point that starts from a prepared store, and so counts no inserts.
+  public static Map<String, String> ofClones(PlannedPoint point, List<EngineFactory> designs) {
+    Configuration withoutInserts = point.configuration().with(Map.of(MethodKeys.OVERWRITES.name(), "0"));
+    Map<String, String> chosen = chosen(point.settings(), withoutInserts, point.phases(), designs);
+    chosen.keySet().removeIf(point.settings()::isSet);
+    return chosen;
+  }
+
+  private static Map<String, String> chosen(
+      PointSettings point, Configuration settings, List<PhasePlan> phases, List<EngineFactory> designs) {
+    String heapMib = MIN_HEAP.isOn(settings) ? MIN_HEAP.in(settings).toString() : point.stated().text(HEAP);
+    return needed(settings.with(Map.of(HEAP, heapMib, DIRECT, point.stated().text(DIRECT))), phases, designs);
   }
 
   /// The two settings, raised as far as needed.
   public static Map<String, String> needed(
       Configuration settings, List<PhasePlan> phases, List<EngineFactory> designs) {
     double records = records(settings, phases);
-    double fileBytes = MAX_SPACE * storedBytes(settings, records);
+    double space = CommonRate.SATURATION.in(settings) ? MAX_SPACE_IF_KEEPING_UP : MAX_SPACE;
+    double fileBytes = space * storedBytes(settings, records);
     double budgetBytes = (double) MemoryBudget.bytes(settings) * engines(settings);
     WorkloadSpec spec = WorkloadSettings.workload(settings);
     boolean isGrowing = spec.hasTtls() || spec.mix().of(OperationType.INSERT) > 0;

@@ -60,7 +60,7 @@ public final class ZeroValues {
       return 1;
     }
     WorkloadSpec spec = WorkloadSettings.workload(settings);
-    RecordShape shape = spec.shape();
+    RecordShape shape = spec.withZeroValues().shape();
     boolean isTrace = spec.replay() != null;
     double recordBytes = (double) spec.meanRecordBytes();
     double keyBytes =

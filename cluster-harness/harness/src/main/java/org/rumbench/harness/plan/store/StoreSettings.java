@@ -97,6 +97,16 @@ public final class StoreSettings {
     }
   }
 
+  /// Whether a design has sizes that the jitter of these settings can vary, and accepts their extremes.
+  public static boolean allowsJitter(EngineFactory design, Configuration settings) {
+    try {
+      checkJitter(design, options(design, settings), jitter(settings));
+      return true;
+    } catch (UserException _) {
+      return false;
+    }
+  }
+
   private static void checkJitter(EngineFactory design, EngineOptions options, SizeJitter jitter) {
     Map<String, String> texts = options.texts();
     UserException.require(JitteredOptions.NAMES.stream().anyMatch(texts::containsKey), StoreKeys.JITTER

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,8 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.store.DeviceSettings;
+import org.rumbench.harness.plan.store.StoreKeys;
 
 /// The plans of `ycsb-suite`, whose field `ifSimulated` holds what differs between its two targets.
 class SuitePlanTest {
@@ -61,7 +65,7 @@ class SuitePlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"workload.seed, 1, 23", "workload.dataBytes, 128MB, 128", "workload.dataBytes, 2GB, 1000",
+  @CsvSource({"workload.seed, 1, 128", "workload.dataBytes, 128MB, 128", "workload.dataBytes, 2GB, 1000",
       "device.burstMillis, 7, 7"})
   void theBurstFollowsTheDataUnlessItIsSet(String key, String value, double millis) {
     assertThat(DeviceSettings.byteBurstMillis(cellOf(Map.of(key, value)))).isEqualTo(millis);
@@ -74,6 +78,59 @@ class SuitePlanTest {
     assertThat(load.phases()).isEmpty();
     assertThat(load.script().load()).hasSize(1);
     assertThat(load.script().warmUp()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"workload.seed, 1, 125123", "workload.ycsb.fieldlength, 10, 125123",
+      "workload.ycsb.fieldlength, 1000, 12771", "workload.dataBytes, 1GB, 977518"})
+  void theDefaultHas128MegabytesButNoMoreRecordsThanAtOneKilobyte(String key, String value, long records) {
+    assertThat(cellOf(Map.of(key, value)).longOf("workload.records")).isEqualTo(records);
+  }
+
+  @Test
+  void aSimulationLoadsEachDesignOnceOnOneNodeAndStaggersOnlyItsClones() {
+    List<PlannedCell> cells = suite(Map.of("points", "load,a,e")).plan().cells();
+
+    assertThat(cells).map(PlannedCell::id)
+        .containsExactly("leveled_point=ageing_r1", "leveled_point=a_r1", "leveled_point=e_r1");
+    assertThat(cells).map(cell -> cell.configuration().longOf("cluster.nodes")).containsExactly(1L, 3L, 3L);
+    assertThat(cells).map(cell -> StoreKeys.JITTER.in(cell.configuration())).containsExactly(0L, 10L, 10L);
+    assertThat(cells.getFirst().script().steps(CellScript.Kind.SCANS)).hasSize(24);
+    assertThat(cells.getLast().phases()).map(PhasePlan::name).containsExactly("run");
+  }
+
+  @Test
+  void aMeasurementKeepsItsLoadAndItsClosedLoopAndScansWithTheClustersStorage() {
+    List<PlannedCell> cells = suite(Map.of("points", "load,e", "target", "embedded")).plan().cells();
+
+    assertThat(cells).map(PlannedCell::id)
+        .containsExactly("leveled_point=load_r1", "leveled_point=ageing_r1", "leveled_point=e_r1");
+    assertThat(cells.get(1).configuration().text("storage")).isEqualTo(cells.getLast().configuration().text("storage"));
+    assertThat(cells.getLast().phases()).map(PhasePlan::name).containsExactly("max", "run");
+  }
+
+  @Test
+  void aDesignWithoutSizesRunsUnstaggered() {
+    assertThat(StoreKeys.JITTER.in(cellOf(Map.of("engines", "noop")))).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"threads, 4", "max.seconds, 2", "points, a-synced", "device, none"})
+  void aClosedLoopStaysWhereItIsAskedForOrDiskTimeCannotReplaceIt(String key, String value) {
+    assertThat(suite(Map.of(key, value)).plan().cells().getLast().phases()).map(PhasePlan::name).contains("max");
+  }
+
+  @Test
+  void moreOverwritesForTheAgeingDoNotRaiseTheMemory() {
+    Map<String, String> settings = Map.of("engines", "bitcask", "points", "a,d", "workload.overwrites", "12");
+
+    assertThat(cellOf(settings).longOf("memory.budgetMiB")).isEqualTo(16);
+  }
+
+  @Test
+  void aGivenRateIsNotBlamedOnTheLoad() {
+    assertThat(suite(Map.of("points", "load,a", "run.rate", "3000")).plan().notices())
+        .noneMatch(notice -> notice.contains("is not run"));
   }
 
   @Test

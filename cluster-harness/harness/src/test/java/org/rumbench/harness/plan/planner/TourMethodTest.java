@@ -12,13 +12,14 @@ import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.PlannedCell;
 
-/// The tour counts a workload that hardly writes as the suite does.
+/// The tour counts a workload that hardly writes as the suite does without clones.
 class TourMethodTest {
   @ParameterizedTest
   @ValueSource(strings = {"d", "e"})
   void itAgesAndCountsLikeTheSuite(String workload) {
     CellScript tour = cell("tour", Map.of("workload.spec", workload, "workload.records", "22000")).script();
-    CellScript suite = cell("ycsb-suite", Map.of("points", workload)).script();
+    CellScript suite = cell("ycsb-suite",
+        Map.of("points", workload, "workload.records", "22000", "workload.prepared", "off")).script();
 
     assertThat(tour.load()).isEqualTo(suite.load());
     assertThat(tour.warmUp()).isEqualTo(suite.warmUp());
