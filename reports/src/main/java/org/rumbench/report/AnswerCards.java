@@ -249,6 +249,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
 
   /// The rate at which a latency was measured, and whether an update includes a read.
   private static String load(View view, Metric metric) {
+    if (view.run().experiment().hasDistinctRows() && view.points().size() > 1) {
+      return " at each row's rate";
+    }
     OptionalDouble rate = OfferedRate.common(view.summaries(), phaseOf(metric));
     boolean readsFirst = metric.key().contains("write-p") && view.run().cells().stream()
         .flatMap(cell -> cell.phase(phaseOf(metric)).stream()).allMatch(phase -> phase.updateReads() > 0);

@@ -160,8 +160,10 @@ final class AnswerSection {
   static String table(RunAnswer answer) {
     ValueTable table = answer.table();
     TableFigure figure = new TableFigure(table);
-    return figure.html()
-        + Page.paragraph("note", (table.legend(TableFigure.MARK) + " " + answer.details()).strip())
+    boolean isDistinct = table.rivals().run().experiment().hasDistinctRows();
+    return (isDistinct && !answer.details().isEmpty() ? Page.paragraph("note", answer.details()) : "")
+        + figure.html()
+        + Page.paragraph("note", (table.legend(TableFigure.MARK) + " " + (isDistinct ? "" : answer.details())).strip())
         + WarningLine.html(answer.warnings())
         + Figures.data("table", figure.data());
   }

@@ -234,7 +234,8 @@ public final class ReportPage {
     html.append(plan(run.experiment().plan()));
     return html.append("<details class=\"list\"><summary>How to read this page</summary>\n<dl>")
         .append(term("Throughput", "Successful operations per second, in the throughput phase (max), which is a "
-            + "closed loop. The latency phase (run) offers a fixed rate."))
+            + "closed loop; without that phase, the saturation throughput. The latency phase (run) offers a "
+            + "fixed rate."))
         .append(term("Saturation throughput", "The request rate that would keep the disk fully busy."))
         .append(term("Latency", "Response time from the intended start of an operation, so queueing counts and there "
             + "is no coordinated omission. A percentile with fewer than ten samples beyond it is omitted."))

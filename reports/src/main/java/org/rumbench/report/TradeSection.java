@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.metric.Uncertainty;
 import org.rumbench.analysis.statistics.Estimate;
@@ -44,8 +45,8 @@ final class TradeSection {
     Choice choice = new Choice("trade", "Trade-off");
     for (Trade trade : TRADES) {
       if (view.run().experiment().showsTimings() || !trade.y().isTimed()) {
-        figure(view, choice,
-            new Trade(Headlines.shown(view.run(), trade.x()), SimulatedDisks.shown(view.run(), trade.y())));
+        Metric y = Saturation.shown(view.run().cells(), SimulatedDisks.shown(view.run(), trade.y()));
+        figure(view, choice, new Trade(Headlines.shown(view.run(), trade.x()), y));
       }
     }
     return choice.html();

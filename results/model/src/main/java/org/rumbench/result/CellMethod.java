@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// @param countedGrowth records that the counted writes were to add, per loaded record; only for a workload that hardly
 ///     writes and only inserts, and absent in older runs.
 /// @param hasLoadPauses whether the load paused for compaction; absent in older runs, whose loads did not.
+/// @param hasMeanMemory true for an ageing whose memory is a mean over its counted overwrites; otherwise absent.
+/// @param isStaggered true if the replicas started as clones with different sizes of their files; otherwise absent.
 public record CellMethod(
     StoreRole store, double ageingOverwrites, double preconditioningOverwrites, double countedOverwrites,
     boolean hasForcedFlushes, long jitWarmUpSeconds, boolean hasIdlePriority, List<String> variedSettings,
-    @Nullable Double countedGrowth, @Nullable Boolean hasLoadPauses) {
+    @Nullable Double countedGrowth, @Nullable Boolean hasLoadPauses, @Nullable Boolean hasMeanMemory,
+    @Nullable Boolean isStaggered) {
   /// Copies the list.
   public CellMethod {
     variedSettings = List.copyOf(variedSettings);

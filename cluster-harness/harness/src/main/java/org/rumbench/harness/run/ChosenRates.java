@@ -118,9 +118,11 @@ final class ChosenRates {
       String hint = isOfWholeRun ? "repeat it with --set" : "this point has";
       Announced announced = announcedByGroup.get(planned.rateGroup());
       String chooser = announced == null ? cell.id() : announced.cellId;
-      boolean isOfSlowest = shared.isPresent() || (saturation != null && planned.script().startsPrepared());
+      if (saturation != null) {
+        chooser = "an estimate for " + (planned.script().startsPrepared() ? "the slowest" : chooser);
+      }
       return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
-          rate, common.size() > 1 ? " and up" : "", isOfSlowest ? "the slowest" : chooser, hint,
+          rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : chooser, hint,
           CommonRate.BASE, text));
     }
     double maxUtilization = configuration.target().hasVirtualTime() ? MAX_SIMULATED_UTILIZATION : MAX_UTILIZATION;

@@ -136,6 +136,9 @@ public final class PlanText {
         cell.sweep(), point -> EqualTerms.differences(cell.configuration(), designs.getOrDefault(point, List.of()))));
     whole.cells().stream().filter(cell -> cell.script().agesForOthers()).map(PlanText::preparedStores)
         .distinct().forEach(lines::add);
+    add(lines, plan, "clones", cell -> cell.script().startsPrepared() && StoreKeys.JITTER.isOn(cell.configuration())
+        ? "staggered, with " + StoreKeys.JITTER + "=" + StoreKeys.JITTER.in(cell.configuration())
+        : "");
     plan.cells().stream().filter(cell -> cell.script().startsPrepared()).findFirst()
         .ifPresent(cell -> lines.add("prepared stores: they give no cluster-write or cluster-space"
             + (cell.configuration().target().hasVirtualTime()

@@ -24,6 +24,7 @@ import org.rumbench.harness.plan.catalogue.LocalSettings;
 import org.rumbench.harness.plan.check.WorkloadWords;
 import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.MethodKeys;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.planner.CommandSweep;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
@@ -94,6 +95,9 @@ final class SetupWords {
 
   static List<String> workload(PlannedCell cell) {
     Configuration settings = cell.configuration();
+    if (MethodKeys.LOAD_ONLY.in(settings)) {
+      return List.of("100 % inserts into an empty store");
+    }
     WorkloadSpec spec = WorkloadSettings.workload(settings);
     String absent = spec.absentShare() == 0 || spec.replay() != null
         ? ""

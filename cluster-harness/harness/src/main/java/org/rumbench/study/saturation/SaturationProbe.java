@@ -14,6 +14,7 @@ import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.CellScript.Kind;
 import org.rumbench.harness.plan.store.StoreSettings;
+import org.rumbench.harness.plan.workload.PhaseWork;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.harness.plan.workload.WriteMix;
 import org.rumbench.harness.targets.SimulatedLimits;
@@ -107,7 +108,9 @@ final class SaturationProbe implements Probe {
         .filter(aged -> mix.scan() == 0 || DiskTime.recorded(SCAN, aged).isPresent())
         .mapToDouble(aged -> overCycles(gauge, aged))
         .reduce(overCycles(gauge), Math::min);
-    return given > 0 ? given : CommonRate.baseOf(Math.min(slowest, SaturationStudy.MAX_BASE_RATE), context.settings());
+    double ofCpu =
+        SaturationStudy.MAX_BASE_RATE / PhaseWork.costInGets(WorkloadSettings.workload(context.settings()), mix);
+    return given > 0 ? given : CommonRate.baseOf(Math.min(slowest, ofCpu), context.settings());
   }
 
   private double overCycles(DiskWork sample) {

@@ -20,7 +20,7 @@ import org.rumbench.study.StudyContext;
 public final class SaturationStudy implements Study {
   /// On a fuller disk, a design keeps more garbage and so writes less.
   static final double MAX_UTILISATION = 0.97;
-  /// The simulated CPU saturates above this rate, before a fast disk does, or one that caches spare.
+  /// The simulated CPU saturates above this rate of gets, before a fast disk does, or one that caches spare.
   static final double MAX_BASE_RATE = 40_000;
 
   @Override

@@ -103,7 +103,8 @@ class GoldenRunCommandsTest {
     assertSucceeds("report", run);
     assertThat(RunStore.load(run).record().cells()).map(cell -> cell.workload().method()).hasSize(12)
         .doesNotContainNull()
-        .startsWith(new CellMethod(StoreRole.OWN, 0, 0, 1.020006661317427, false, 0, false, List.of(), null, null));
+        .startsWith(new CellMethod(
+            StoreRole.OWN, 0, 0, 1.020006661317427, false, 0, false, List.of(), null, null, null, null));
   }
 
   /// Both are WiscKey under YCSB E. The first has the peak of the nodes' sum, and a scaled burst of requests.

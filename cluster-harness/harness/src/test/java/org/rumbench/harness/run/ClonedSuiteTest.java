@@ -11,12 +11,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.answer.Subtitle;
 import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
 import org.rumbench.analysis.metric.Saturation;
+import org.rumbench.analysis.verdict.ComparedMetrics;
 import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.harness.plan.CommonRate;
@@ -124,12 +126,30 @@ class ClonedSuiteTest {
   }
 
   @Test
+  void compareRefusesTheMemoryAndTheTailsOfAnOlderMethod() {
+    RunRecord older = SmallRuns.without(clones, "hasMeanMemory", "isStaggered");
+
+    assertThat(SmallRuns.unjudged(older, clones)).contains("memory-per-key", "read-p99").doesNotContain("engine-write");
+    assertThat(ComparedMetrics.of(clones, clones, false)).contains(Metric.MAX_THROUGHPUT);
+  }
+
+  @Test
+  void theAnswerNamesEveryLeaderOfARow() {
+    RunAnswer answer = RunAnswer.of(clones, List.of());
+
+    assertThat(answer.table().rowsOf(Metric.ENGINE_WRITE).getLast().fields()).map(ValueTable.Field::first)
+        .filteredOn(Value::isLeading).isNotEmpty()
+        .allSatisfy(value -> assertThat(answer.sentence()).containsPattern(value.design() + " \\([^)]*Updates"));
+  }
+
+  @Test
   void aDiskThatOutrunsTheSimulatedCpuGivesNoVerdict() throws Exception {
     RunRecord run = new SmallRuns(directory).run("ycsb-suite",
         "workload.records=4000 engines=leveled,bitcask points=load device=nvme cpu.taskMicros=10");
 
     assertThat(RunAnswer.of(run, List.of()).table().values().filter(value -> Saturation.includes(value.metric())))
         .hasSize(2).allMatch(Value::isUncompared);
+    assertThat(new Subtitle(run).line()).startsWith("100 % inserts");
   }
 
   private static Cell cell(RunRecord run, String design, String point) {

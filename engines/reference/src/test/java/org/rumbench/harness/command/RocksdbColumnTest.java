@@ -38,7 +38,8 @@ class RocksdbColumnTest {
 
   private static List<Turns.Group> groups(String key, String value) {
     return Turns.groups(plan(
-        Map.of("storage", "direct-reads", "engines", "leveled," + DESIGN, "points", "a", key, value)).cells());
+        Map.of("storage", "direct-reads", "engines", "leveled," + DESIGN, "points", "a", key, value))
+        .withoutAgeing().cells());
   }
 
   @Test
@@ -83,7 +84,7 @@ class RocksdbColumnTest {
   void requestsGoFirstForAllDesignsOrForNone(String key, String value, @Nullable String reason) {
     ExperimentPlan plan = plan(Map.of("points", "a", "requestsFirst", "true", key, value));
 
-    assertThat(plan.cells()).map(cell -> cell.script().hasIdlePriority()).containsOnly(reason == null);
+    assertThat(plan.withoutAgeing().cells()).map(cell -> cell.script().hasIdlePriority()).containsOnly(reason == null);
     assertThat(plan.notices()).filteredOn(notice -> notice.contains("requestsFirst"))
         .hasSize(reason == null ? 0 : 1)
         .allSatisfy(notice -> assertThat(notice).contains(reason));

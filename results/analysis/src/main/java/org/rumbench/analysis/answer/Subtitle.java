@@ -112,11 +112,7 @@ public final class Subtitle {
 
   private String workload(boolean namesBlindUpdates) {
     List<String> specs = specs();
-    if (!cells.isEmpty() && cells.stream()
-        .allMatch(cell -> "true".equals(run.provenance().configurationAt(cell.sweep()).get("workload.loadOnly")))) {
-      return "100 % inserts into an empty store";
-    }
-    if (specs.size() == 1 && isPlanned(PlannedSetup::workload)) {
+    if (specs.size() <= 1 && isPlanned(PlannedSetup::workload)) {
       return described(setup -> setup.workload().stream()
           .filter(clause -> namesBlindUpdates || !clause.equals(PlannedSetup.BLIND_UPDATES)).toList(), "; ");
     }
@@ -124,7 +120,9 @@ public final class Subtitle {
   }
 
   private List<String> specs() {
-    return cells.stream().map(cell -> cell.workload().spec()).distinct().sorted()
+    return cells.stream()
+        .filter(cell -> !"true".equals(run.provenance().configurationAt(cell.sweep()).get("workload.loadOnly")))
+        .map(cell -> cell.workload().spec()).distinct().sorted()
         .map(spec -> spec.matches("[a-f]") ? "YCSB " + spec.toUpperCase(Locale.ROOT) : spec).toList();
   }
 

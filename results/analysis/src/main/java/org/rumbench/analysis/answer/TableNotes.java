@@ -83,7 +83,9 @@ final class TableNotes {
     List<CellSummary> summaries = table.rivals().summaries();
     List<String> notes = new ArrayList<>();
     List<String> phases = metrics.stream().filter(Metric::isLatency).map(OfferedRate::phaseOf).distinct().toList();
-    for (String phase : phases) {
+    // Those rows have their rates.
+    boolean hasRates = table.hasDesignsAcross() && run.experiment().hasDistinctRows();
+    for (String phase : hasRates ? List.<String>of() : phases) {
       OfferedRate.common(summaries, phase).ifPresent(rate -> notes.add(String.format(Locale.ROOT,
           "Latency%s is at %,.0f op/s offered.", phases.size() == 1 ? "" : " in phase " + phase, rate)));
     }

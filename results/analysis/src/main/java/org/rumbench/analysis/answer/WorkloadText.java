@@ -50,8 +50,9 @@ final class WorkloadText {
     if (values.stream().noneMatch(value -> isUnbeaten(value) || value.isUncompared())) {
       return Optional.empty();
     }
+    boolean namesTies = table.rivals().run().experiment().hasDistinctRows();
     boolean areAllCompared = values.stream().noneMatch(Value::isUncompared);
-    String leads = Groups.grouped(leaders(values), Value::design).entrySet().stream()
+    String leads = Groups.grouped(leaders(values, namesTies), Value::design).entrySet().stream()
         .map(design -> design.getKey() + " (" + workloads(design.getValue()) + ")")
         .collect(Collectors.joining(", "));
     if (leads.isEmpty()) {
@@ -63,14 +64,14 @@ final class WorkloadText {
     return Optional.of("in " + subject.noun + ": " + leads + remark);
   }
 
-  /// The best of the compared values, in each workload in which some design is worse. Those with a warning are named
-  /// only if there are no others.
-  private static List<Value> leaders(List<Value> values) {
+  /// The best of the compared values, in each workload in which some design is worse, and with `namesTies` also those
+  /// without a significant difference from it. Those with a warning are named only if there are no others.
+  private static List<Value> leaders(List<Value> values, boolean namesTies) {
     Comparator<Value> byCost =
         Comparator.comparingDouble(value -> (value.metric().isMoreBetter() ? -1 : 1) * value.median());
     List<Value> all = Groups.grouped(values, Value::point).values().stream()
         .filter(row -> row.stream().anyMatch(value -> value.placing().kind() == Placing.Kind.WORSE))
-        .flatMap(row -> row.stream().filter(WorkloadText::isUnbeaten).min(byCost).stream())
+        .flatMap(row -> row.stream().filter(WorkloadText::isUnbeaten).sorted(byCost).limit(namesTies ? row.size() : 1))
         .toList();
     List<Value> certain = all.stream().filter(value -> !value.hasWarning()).toList();
     return certain.isEmpty() ? all : certain;

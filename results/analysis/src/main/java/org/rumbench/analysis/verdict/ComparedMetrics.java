@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
@@ -27,9 +28,15 @@ public final class ComparedMetrics {
     return Stream.of(candidate, base)
         .flatMap(run -> Stream.of(withDiskReads(headlines(run), base, candidate), ofGoals(run),
             isAll ? MetricCatalogue.of(run) : MetricCatalogue.ofStudies(run.cells())))
-        .flatMap(List::stream).map(metric -> Headlines.shown(base, Headlines.shown(candidate, metric)))
+        .flatMap(List::stream).flatMap(metric -> shown(metric, base, candidate))
         .filter(metric -> isSampledAlike || !SAMPLED.contains(metric))
         .filter(metric -> metric.spec().direction() != Direction.NONE).distinct().toList();
+  }
+
+  /// Some points may have a closed loop, although others have a saturation throughput.
+  private static Stream<Metric> shown(Metric metric, RunRecord base, RunRecord candidate) {
+    Metric shown = Headlines.shown(base, Headlines.shown(candidate, metric));
+    return Saturation.includes(shown) ? Stream.of(shown, metric) : Stream.of(shown);
   }
 
   /// File reads stay unless both runs have counted their disks.

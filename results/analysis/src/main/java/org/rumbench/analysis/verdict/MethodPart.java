@@ -26,6 +26,8 @@ public enum MethodPart {
   REPLICA_PEAK("peak of a replica", "only one peak is that of a replica"),
   LOAD_PAUSES("pauses in the load", "only one load paused for compaction"),
   SETTLING("timed settling of the load", "only one load includes its settling"),
+  MEAN_MEMORY("mean memory of the ageing", "only one memory is a mean"),
+  STAGGERING("staggered clones", "only one had staggered clones"),
   /// Older scale models shrank it.
   REQUEST_BURST("the disk's burst of requests", "the disks have different bursts"),
   JIT_WARM_UP("jvm.jitWarmUpSeconds", "only one had a JIT warm-up"),
@@ -83,6 +85,9 @@ public enum MethodPart {
       case REPLICA_PEAK -> Optional.ofNullable(cell.space()).map(space -> space.replicaPeak() != null);
       case LOAD_PAUSES -> Optional.of(method.map(CellMethod::hasLoadPauses).orElse(false));
       case SETTLING -> cell.phase(Phase.LOAD).map(load -> load.settleSeconds() != null);
+      case MEAN_MEMORY -> Optional.of(method.map(CellMethod::hasMeanMemory).isPresent());
+      case STAGGERING -> Optional.of(method.map(CellMethod::isStaggered).isPresent())
+          .filter(_ -> AgedStore.isPrepared(cell));
       case REQUEST_BURST -> SimulatedDisks.burstMillis(cell).map(millis -> Units.number(millis) + " ms");
       case JIT_WARM_UP -> Optional.of(cell.phase(Phase.JIT_WARM_UP).isPresent() ? "on" : "off")
           .filter(_ -> !cell.isSimulated());
@@ -103,6 +108,8 @@ public enum MethodPart {
       // An older simulation also waited for the limit on deletions whenever it settled.
       case SETTLING -> metric.family() == MetricFamily.LOAD_THROUGHPUT || (cell.isSimulated()
           && (metric.family() == MetricFamily.DRAINED_THROUGHPUT || metric.equals(Metric.DRAIN_TIME)));
+      case MEAN_MEMORY -> metric.family().has(MetricFamily.Trait.MEMORY) && metric.family() != MetricFamily.PEAK_MEMORY;
+      case STAGGERING -> metric.isLatency() && metric.family() != MetricFamily.MEDIAN_LATENCY;
       case REQUEST_BURST -> metric.isTimed();
       case JIT_WARM_UP -> metric.isTimed() || metric.isRateDependent(cell);
       case PRIORITY -> JIT_WARM_UP.affects(metric, cell)
@@ -113,7 +120,7 @@ public enum MethodPart {
   /// An older run does not say what its points set.
   private boolean mayBeVaried(Cell cell) {
     CellMethod method = cell.workload().method();
-    return this == REQUEST_BURST || method == null
+    return this == REQUEST_BURST || this == STAGGERING || method == null
         || method.variedSettings().stream().anyMatch(this::followsFrom);
   }
 
@@ -123,7 +130,9 @@ public enum MethodPart {
       case WINDOW, PEAK_WINDOW -> setsWindow;
       case AGE -> setsWindow || key.matches("workload\\.(ageing|fitWarmUp|preconditioning|forcedFlushes|prepared)");
       case REQUEST_BURST -> key.equals("device.burstMillis");
-      case PREPARED_START, FORCED_FLUSHES, REPLICA_PEAK, LOAD_PAUSES, SETTLING, JIT_WARM_UP, PRIORITY -> false;
+      case STAGGERING -> key.equals("cluster.jitterPercent");
+      case PREPARED_START, FORCED_FLUSHES, REPLICA_PEAK, LOAD_PAUSES, SETTLING, MEAN_MEMORY, JIT_WARM_UP, PRIORITY ->
+          false;
     };
   }
 }

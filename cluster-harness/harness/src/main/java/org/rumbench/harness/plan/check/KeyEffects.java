@@ -25,6 +25,7 @@ import org.rumbench.harness.plan.Rule;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.catalogue.Settings;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
+import org.rumbench.harness.plan.method.MethodKeys;
 import org.rumbench.harness.plan.method.PlannedPoint;
 import org.rumbench.harness.plan.sizing.AutoMemory;
 import org.rumbench.harness.plan.sizing.ClusterSize;
@@ -71,7 +72,7 @@ public final class KeyEffects {
     Set<Assignment> effective = new HashSet<>();
     Set<String> usedKeys = new HashSet<>();
     Map<Assignment, String> reasons = new LinkedHashMap<>();
-    Set<Assignment> ofLoads = new HashSet<>(); // Those whose reason is that of a point without phases.
+    Set<Assignment> ofLoads = new HashSet<>(); // Those whose reason is that of a point that only loads.
     for (PlannedPoint point : points) {
       if (point.designs().isEmpty()) {
         notices.add("point " + point.label().get(Goal.POINT) + " is skipped: "
@@ -90,13 +91,15 @@ public final class KeyEffects {
           effective.add(each);
         } else if (!reasons.containsKey(each) || scope.whyUnused(each) == null || ofLoads.remove(each)) {
           reasons.put(each, reason); // A point that would have read the value has the more useful reason.
-          if (point.phases().isEmpty()) {
+          if (MethodKeys.LOAD_ONLY.in(point.configuration())) {
             ofLoads.add(each);
           }
         }
       }
     }
     reasons.keySet().removeAll(effective);
+    // The experiment's values for its phases are there for its other points.
+    reasons.keySet().removeIf(each -> ofLoads.contains(each) && each.layer().compareTo(Layer.SETTINGS) <= 0);
     points.stream().flatMap(point -> point.assignments().stream()).filter(each -> sweptOrigins.contains(each.origin()))
         .distinct().collect(Collectors.groupingBy(Assignment::origin, TreeMap::new, Collectors.toList()))
         .values().forEach(implied -> checkSwept(implied, catalogue, reasons));

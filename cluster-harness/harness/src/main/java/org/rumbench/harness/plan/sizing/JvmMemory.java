@@ -55,7 +55,7 @@ public final class JvmMemory {
   /// The peak space amplification of files in memory.
   private static final int MAX_SPACE = 5;
 
-  /// The same without a closed loop, and so without a backlog.
+  /// The same without a closed loop, and so without a backlog. The fraction for zero values has room to spare.
   private static final int MAX_SPACE_IF_KEEPING_UP = 3;
   /// The histograms of a client thread: those of failures and of all operations, and four for each kind of operation.
   /// A kind that reads before it writes has two more.
@@ -91,7 +91,8 @@ public final class JvmMemory {
   public static Map<String, String> needed(
       Configuration settings, List<PhasePlan> phases, List<EngineFactory> designs) {
     double records = records(settings, phases);
-    double space = CommonRate.SATURATION.in(settings) ? MAX_SPACE_IF_KEEPING_UP : MAX_SPACE;
+    boolean isTight = CommonRate.SATURATION.in(settings) && heapFraction(settings, designs) < 1;
+    double space = isTight ? MAX_SPACE_IF_KEEPING_UP : MAX_SPACE;
     double fileBytes = space * storedBytes(settings, records);
     double budgetBytes = (double) MemoryBudget.bytes(settings) * engines(settings);
     WorkloadSpec spec = WorkloadSettings.workload(settings);

@@ -43,7 +43,7 @@ class MethodChoiceTest {
     ExperimentPlan plan = new Plans(directory).of(Plans.leveled(PREPARED
         + "}, points: {fresh: {settings: {workload.ageing: 0}}, old: {settings: {workload.ageing: 20}}}"));
 
-    assertThat(plan.withoutAgeing().cells()).map(cell -> Math.round(cell.script().recorded().ageingOverwrites()))
+    assertThat(plan.withoutAgeing().cells()).map(cell -> Math.round(cell.script().ageingOverwrites()))
         .containsExactly(4L, 24L);
   }
 

@@ -19,6 +19,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.PlannedCell;
+import org.rumbench.harness.plan.sizing.JvmMemory;
 import org.rumbench.harness.plan.store.DeviceSettings;
 import org.rumbench.harness.plan.store.StoreKeys;
 
@@ -131,6 +132,14 @@ class SuitePlanTest {
   void aGivenRateIsNotBlamedOnTheLoad() {
     assertThat(suite(Map.of("points", "load,a", "run.rate", "3000")).plan().notices())
         .noneMatch(notice -> notice.contains("is not run"));
+    assertThat(suite(Map.of("points", "load")).plan().notices()).noneMatch(notice -> notice.contains("no effect"));
+  }
+
+  @Test
+  void filesWithoutHolesGetAHeapAboveThePeakOfASizeTieredTree() {
+    Configuration settings = cellOf(Map.of("workload.zeroValues", "false", "workload.dataBytes", "1GB"));
+
+    assertThat(JvmMemory.heapBytes(settings)).isGreaterThan(3 * 4_000_000_000L);
   }
 
   @Test
