@@ -13,8 +13,9 @@ import org.rumbench.harness.plan.planner.ExperimentPlan;
 record Batches(int cores, long memoryMib, long freeDiskBytes, boolean isDiskInMemory) {
   /// The rest is for the page cache, and for what a JVM needs beside its heap.
   private static final double MAX_MEMORY_FRACTION = 0.6;
-  /// Simulations need no page cache.
-  private static final double MAX_SIMULATED_FRACTION = 0.75;
+  /// Simulations need no page cache, but their JVM and this one take so much beside the heaps.
+  private static final double MAX_SIMULATED_FRACTION = 0.9;
+  private static final double JVM_MIB = 1024;
   /// The forecast of the peak space may be too low.
   private static final double MAX_DISK_FRACTION = 0.8;
 
@@ -39,7 +40,9 @@ record Batches(int cores, long memoryMib, long freeDiskBytes, boolean isDiskInMe
   private boolean fits(ExperimentPlan plan, Batch batch) {
     double diskBytes = DiskForecast.during(plan, batch);
     double neededMib = (double) batch.memoryMib() + (isDiskInMemory ? diskBytes / (1 << 20) : 0);
-    return neededMib <= (batch.isSimulated() ? MAX_SIMULATED_FRACTION : MAX_MEMORY_FRACTION) * (double) memoryMib
-        && diskBytes <= MAX_DISK_FRACTION * (double) freeDiskBytes;
+    double usableMib = batch.isSimulated()
+        ? MAX_SIMULATED_FRACTION * (double) memoryMib - JVM_MIB
+        : MAX_MEMORY_FRACTION * (double) memoryMib;
+    return neededMib <= usableMib && diskBytes <= MAX_DISK_FRACTION * (double) freeDiskBytes;
   }
 }
