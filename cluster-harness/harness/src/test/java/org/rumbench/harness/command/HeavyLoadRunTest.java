@@ -80,6 +80,24 @@ class HeavyLoadRunTest {
         .extracting(Mark::reason).asString().containsPattern("1[45].,... op/s offered, [0-9,]{3,6} answered");
   }
 
+  /// A cell whose requests go unanswered is told to raise the timeout, so the end of a phase must wait as long.
+  @Test
+  void aPhaseWaitsForItsLastRequestsUntilTheirTimeout() throws IOException {
+    Path file = Files.writeString(directory.resolve("slow.yaml"), """
+        designs: [bitcask]
+        settings:
+          target: simulated
+          cpu.taskMicros: 1000
+          cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1, timeoutMillis: 600000}
+          workload: {spec: c, records: 100, overwrites: 0}
+        phases: [{name: max, seconds: 1, inFlight: 16000}]
+        """);
+
+    Cell cell = run(file.toString());
+
+    assertThat(cell.phase(Phase.MAX).orElseThrow().okOperations()).isGreaterThanOrEqualTo(16_000);
+  }
+
   @Test
   void theDelaysOfAThrottleHaveTheirNominalLength() throws IOException {
     Path file = Files.writeString(directory.resolve("throttled.yaml"), """
