@@ -84,7 +84,7 @@ class UnfinishedRunTest {
         settings:
           target: simulated
           cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}
-          workload: {spec: a, records: 62000, overwrites: 0}
+          workload: {spec: a, records: 62000, overwrites: 0, zeroValues: false}
           jvm.heapMiB: 64
           max.operations: 100
         phases: [max]
