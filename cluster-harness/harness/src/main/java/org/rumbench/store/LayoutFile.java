@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.result.BaseDesign;
 import org.rumbench.storage.system.LockFile;
 
 /// The properties file in a store's directory, with the settings that decide where and how records lie. Another design,
@@ -38,6 +40,10 @@ public final class LayoutFile {
     SequencedMap<String, String> layout = new LinkedHashMap<>();
     layout.put("target", settings.target().isBare() ? "engine" : "cluster");
     layout.put("engine", setup.factory().name());
+    String base = Engines.baseOf(Engines.named(setup.factory().name(), settings)).name();
+    if (!base.equals(setup.factory().name())) {
+      layout.put(BaseDesign.key(setup.factory().name()), base);
+    }
     layout.put("storage", settings.text("storage"));
     if (!settings.target().isBare()) {
       for (String key : List.of("cluster.nodes", "cluster.replicas", "cluster.virtualNodes", "version.mode")) {

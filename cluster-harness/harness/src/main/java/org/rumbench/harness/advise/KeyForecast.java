@@ -11,6 +11,7 @@ import org.rumbench.engine.cost.KeyModel;
 import org.rumbench.engine.cost.KeySimulation;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.CellScript.Kind;
 import org.rumbench.harness.plan.method.CellScript.Step;
@@ -116,7 +117,8 @@ public record KeyForecast(double loadWrite, double write, double space) {
       if (!options.getOrDefault("compression", "none").equals("none")) {
         throw new IllegalArgumentException("compression cannot be simulated on keys; unset it");
       }
-      this.store = ((KeyModel) design).simulate(EngineOptions.of(design.options(), options), data);
+      KeyModel model = (KeyModel) Engines.baseOf(design);
+      this.store = model.simulate(EngineOptions.of(design.options(), options), data);
       this.keys = keys;
       this.recordBytes = (double) data.recordBytes();
       keys.load(this);

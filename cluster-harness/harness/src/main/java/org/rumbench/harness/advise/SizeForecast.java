@@ -10,6 +10,7 @@ import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.store.MemoryBudget;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.workload.WorkloadSpec;
@@ -33,7 +34,7 @@ public final class SizeForecast {
 
   static Optional<Costs> costs(
       EngineFactory design, Configuration settings, WorkloadProfile workload, double dataBytes, double memoryBytes) {
-    if (!(design instanceof CostModel model)) {
+    if (!(Engines.baseOf(design) instanceof CostModel model)) {
       return Optional.empty();
     }
     try {

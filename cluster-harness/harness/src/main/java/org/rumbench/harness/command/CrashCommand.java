@@ -91,6 +91,8 @@ final class CrashCommand implements Callable<Integer> {
     EngineFactory named = Engines.named(engine, set);
     EngineFactory factory = named.withLibrary(engine, options().getOrDefault("library", "-")).orElse(named);
     if (factory.isOutside()) {
+      String base = Engines.baseOf(named).name();
+      UserException.require(base.equals(engine), "crash takes an external engine by its own name: --engine " + base);
       return checkExternal(factory, range) ? 0 : 1;
     }
     CrashMatrix matrix = new CrashMatrix(designs(factory), settings());

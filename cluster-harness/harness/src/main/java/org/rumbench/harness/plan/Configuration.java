@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.rumbench.result.BaseDesign;
 
 /// Every key with its effective text: what one cell runs with. Immutable.
 ///
@@ -63,6 +64,11 @@ public record Configuration(SortedMap<String, String> texts) {
       }
     });
     return result;
+  }
+
+  /// The base of a named design, and any other design itself. Whatever depends on a design's name asks this.
+  public String baseOf(String design) {
+    return BaseDesign.of(design, texts);
   }
 
   /// This with other values for some keys.

@@ -120,7 +120,8 @@ public final class DataSizeStudy implements Study {
 
   /// Empty for a design, an option or a size that the simulation does not cover.
   private static Optional<Double> fromKeys(EngineFactory design, Configuration settings, StudyContext context) {
-    if (!(design instanceof KeyModel) || settings.longOf("workload.records") > WorkloadSpec.MAX_RECORDS) {
+    if (!(Engines.baseOf(design) instanceof KeyModel)
+        || settings.longOf("workload.records") > WorkloadSpec.MAX_RECORDS) {
       return Optional.empty();
     }
     try {

@@ -66,7 +66,7 @@ final class SlowRequestView {
         + (isSimulated
             ? "Simulated times are modelled, with no engine CPU time or GC pauses."
             : "A storage call includes the wait for a CPU when it returns.")));
-    if (!hasOwnDisks && summaries.stream().map(CellSummary::shown).anyMatch(SlowRequestView::isSizeTieredOnSharedDisk)) {
+    if (!hasOwnDisks && summaries.stream().anyMatch(SlowRequestView::isSizeTieredOnSharedDisk)) {
       blocks.add(new StudyView.Note("The nodes share one disk, and replicas compact at about the same time. Some disks "
           + "serve no reads during the fsync of a large compaction's output, so the spikes of size-tiered "
           + "may be longer here than with a disk for each node (data.nodeDirs)."));
@@ -84,8 +84,9 @@ final class SlowRequestView {
         .anyMatch(turns -> !turns.droppedRounds().isEmpty());
   }
 
-  private static boolean isSizeTieredOnSharedDisk(Cell cell) {
-    return cell.design().equals("size-tiered") && cell.storage().startsWith("direct")
+  private static boolean isSizeTieredOnSharedDisk(CellSummary summary) {
+    Cell cell = summary.shown();
+    return summary.baseDesign().equals("size-tiered") && cell.storage().startsWith("direct")
         && cell.replicaWrites() != null && cell.replicaWrites().replicas() > 1;
   }
 

@@ -7,11 +7,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.NextStep;
 import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.answer.Value;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.RunText;
@@ -48,6 +50,27 @@ class YcsbSuiteRunTest {
         .contains("modelled device cloud", "read quorum 2, write quorum 2", "updates are blind");
     assertThat(text).doesNotContainPattern("\\d\\*");
     assertThat(Files.readString(directory.resolve("figures/table.svg"))).contains("0 0 1280 720", "Simulated");
+  }
+
+  @Test
+  void aNamedDesignIsAColumnWithTheValuesOfItsBaseUnlessItHasOptions() throws IOException {
+    Path run = directory.resolve("run");
+    command("run", "../../workloads/experiments/ycsb-suite.yaml", "--out", run.toString(),
+        "--engines=wisckey,same,lazy-gc", "--set=engine.same.design=wisckey", "--set=engine.lazy-gc.design=wisckey",
+        "--set=engine.lazy-gc.collectDeadShare=0.4", "--set=points=a", "--set=workload.records=2000",
+        "--set=memory.budgetMiB=1", "--set=run.seconds=1");
+    command("verify", run.toString());
+
+    StoredRun stored = RunStore.load(run);
+    List<Value> values = RunAnswer.of(stored.record(), List.of()).table().values().toList();
+    assertThat(numbers(values, "same")).isEqualTo(numbers(values, "wisckey"));
+    assertThat(numbers(values, "lazy-gc")).hasSameSizeAs(numbers(values, "wisckey"))
+        .isNotEqualTo(numbers(values, "wisckey"));
+    assertThat(RunText.firstScreen(AnsweredRun.of(stored))).containsPattern("( +tree is cached){3}");
+  }
+
+  private static List<Double> numbers(List<Value> values, String design) {
+    return values.stream().filter(value -> value.design().equals(design)).map(Value::median).toList();
   }
 
   @Test

@@ -126,8 +126,8 @@ class ResumeTest {
   @Tag("nightly")
   void aSimulatedSuiteThatIsKilledDuringTheAgeingAndAfterItResumesToTheSameCells() throws Exception {
     String suite = Path.of("../../workloads/experiments/ycsb-suite.yaml").toAbsolutePath().toString();
-    Stream<String> settings = Stream.of("workload.records=3000", "engines=leveled,bitcask,wisckey", "points=a,e",
-        "run.seconds=1", "jvm.heapMiB=256").map("--set="::concat);
+    Stream<String> settings = Stream.of("workload.records=3000", "engines=leveled,bitcask,named", "points=a,e",
+        "engine.named.design=wisckey", "run.seconds=1", "jvm.heapMiB=256").map("--set="::concat);
     List<String> command = Stream.concat(Stream.of("run", suite), settings).toList();
     Path run = directory.resolve("runs/killed");
     Path whole = directory.resolve("runs/whole");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.harness.cell.PreparedStore;
 import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.engines.Engines;
@@ -64,6 +65,20 @@ class RocksdbColumnTest {
     for (String option : List.of("memtableBytes", "maxImmutableMemtables", "baseLevelBytes", "tableBytes")) {
       assertThat(settings).containsEntry("engine." + DESIGN + "." + option, settings.get("engine.leveled." + option));
     }
+  }
+
+  @Test
+  void underAnotherNameItHasTheSameTerms() {
+    ExperimentPlan named = plan(Map.of("engines", "leveled,mine", "engine.mine.design", DESIGN));
+    ExperimentPlan plain = plan(Map.of("engines", "leveled," + DESIGN));
+    PlannedCell cell = named.cells().stream().filter(each -> each.design().equals("mine")).toList().getLast();
+
+    assertThat(cell.configuration().under("engine.mine.")).containsAllEntriesOf(
+        plain.cells().getLast().configuration().under("engine." + DESIGN + "."));
+    assertThat(named.cells()).map(PlannedCell::script)
+        .isEqualTo(plain.cells().stream().map(PlannedCell::script).toList());
+    assertThat(named.notices()).isEqualTo(plain.notices());
+    assertThat(PreparedStore.immutableFiles(cell)).isPresent();
   }
 
   @Test

@@ -26,6 +26,7 @@ import org.rumbench.analysis.text.Names;
 import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.analysis.warning.Absence;
 import org.rumbench.result.AgedStore;
+import org.rumbench.result.BaseDesign;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
@@ -207,7 +208,7 @@ final class WorkloadTable {
   private Value value(Metric metric, String design, Pick pick) {
     Value own = Value.of(rivals, metric, design, pick.point(), pick.name());
     if (metric.equals(Metric.MEMORY_PER_KEY) && own.isPresent() && run.experiment().hasDistinctRows()
-        && Footprint.cachesItsTree(design)) {
+        && Footprint.cachesItsTree(BaseDesign.of(design, run.provenance().configuration()))) {
       return Value.absent(metric, pick.name(), design, Absence.CACHED_TREE);
     }
     return own.isPresent() ? own : Optional.of(Value.of(rivals, metric, design, pick.place(), pick.name()))

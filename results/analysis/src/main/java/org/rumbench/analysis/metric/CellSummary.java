@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.statistics.MedianInterval;
+import org.rumbench.result.BaseDesign;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -30,6 +31,7 @@ import org.rumbench.result.RunRecord;
 /// It keeps each metric's values, which an answer and its report ask for many times. Any thread.
 public final class CellSummary {
   private final String design;
+  private final String baseDesign;
   private final SortedMap<String, String> sweep;
   private final List<Cell> cells;
   private final String pointName;
@@ -40,8 +42,10 @@ public final class CellSummary {
   private final Map<Metric, List<MarkKind>> warnings = new ConcurrentHashMap<>();
 
   private CellSummary(
-      String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName, Set<String> sharedDriftIds) {
+      String design, String baseDesign, SortedMap<String, String> sweep, List<Cell> cells, String pointName,
+      Set<String> sharedDriftIds) {
     this.design = design;
+    this.baseDesign = baseDesign;
     this.sweep = sweep;
     this.cells = List.copyOf(cells);
     this.pointName = pointName;
@@ -51,7 +55,7 @@ public final class CellSummary {
 
   /// A summary that knows no other cells of its run.
   public CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName) {
-    this(design, sweep, cells, pointName, Set.of());
+    this(design, design, sweep, cells, pointName, Set.of());
   }
 
   /// A summary whose point is named by its keys and values.
@@ -69,12 +73,18 @@ public final class CellSummary {
     Set<String> driftIds = SharedDrift.cellIds(run);
     return groups.values().stream().map(cells -> {
       Cell first = cells.getFirst();
-      return new CellSummary(first.design(), first.sweep(), cells, labels.getOrDefault(first.sweep(), ""), driftIds);
+      return new CellSummary(first.design(), BaseDesign.of(first.design(), run.provenance().configuration()),
+          first.sweep(), cells, labels.getOrDefault(first.sweep(), ""), driftIds);
     }).toList();
   }
 
   public String design() {
     return design;
+  }
+
+  /// The base of a named design, and any other design itself.
+  public String baseDesign() {
+    return baseDesign;
   }
 
   public SortedMap<String, String> sweep() {

@@ -76,7 +76,7 @@ public final class Footprint {
   /// key, or for each 4 KiB of data. An external engine does not say where its index is.
   public static boolean hasIndexInCache(CellSummary summary) {
     return summary.measured().stream().filter(cell -> bytesPerKey(cell).isPresent())
-        .anyMatch(cell -> cell.hasMark(MarkKind.OWN_COUNTERS) || cachesItsTree(cell.design())
+        .anyMatch(cell -> cell.hasMark(MarkKind.OWN_COUNTERS) || cachesItsTree(summary.baseDesign())
             || !hasWholeIndex(cell));
   }
 

@@ -133,7 +133,7 @@ public final class Headlines {
   /// Whether a timing of RocksDB is among these values.
   public static boolean hasBinding(List<CellSummary> designs, List<Metric> metrics) {
     return metrics.stream().anyMatch(Metric::isTimed)
-        && designs.stream().map(CellSummary::design).anyMatch(Headlines::hasBinding);
+        && designs.stream().map(CellSummary::baseDesign).anyMatch(Headlines::hasBinding);
   }
 
   public static boolean hasBinding(String design) {

@@ -20,6 +20,7 @@ import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.store.MemoryBudget;
 import org.rumbench.harness.plan.store.StoreSettings;
+import org.rumbench.result.BaseDesign;
 
 /// The settings of a standalone node: those that were given, and the pinned defaults of those that decide where and
 /// how records are stored. Immutable. Every mistake is a [UserException].
@@ -91,6 +92,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
   /// Refuses settings that would misread `directory`, which has these.
   public void checkSameDirectory(NodeSettings other, String directory) {
     checkEqual(fixedKeys(true), other, directory);
+    checkEqual(List.of(BaseDesign.key(engine())), other, directory);
   }
 
   private static List<String> fixedKeys(boolean isSameDirectory) {

@@ -177,7 +177,7 @@ public final class EqualTerms {
     Set<String> scaled = budgetBytes == 0 ? Set.of() : design.optionsForBudget(budgetBytes).keySet();
     EngineOptions defaults = EngineOptions.of(design.options(), Map.of());
     ExternalEngines.cachedReads(design, point.configuration()).ifPresent(notices::add);
-    if (!point.designs().stream().allMatch(name -> name.startsWith("rocksdb-"))) {
+    if (!point.designs().stream().map(point.configuration()::baseOf).allMatch(name -> name.startsWith("rocksdb-"))) {
       Emulation.ioSizes(design, point.configuration()).ifPresent(notices::add);
     }
     if (budgetBytes > 0 && design.isOutside() && scaled.isEmpty()) {

@@ -15,10 +15,14 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
+import org.rumbench.result.BaseDesign;
 
 /// The designs on the class path, those in the folder `plugins`, and those that were added by [Plugins#add].
 public final class Engines {
   private static final Pattern LIBRARY_KEY = Pattern.compile("engine\\.([^.*]+)\\.library");
+  private static final Pattern DESIGN_KEY = Pattern.compile("engine\\.(.+)\\." + BaseDesign.OPTION);
+  /// What tables and files call the cell that stores nothing.
+  private static final List<String> RESERVED_NAMES = List.of("floor");
 
   private Engines() {}
 
@@ -46,31 +50,70 @@ public final class Engines {
     return all;
   }
 
-  /// All designs, and one for each shared library that `settings` name with `engine.NAME.library`.
+  /// All designs, and those that `settings` name with `engine.NAME.library` or `engine.NAME.design`.
   public static List<EngineFactory> all(Map<String, String> settings) {
-    return withLibraries(all(), settings);
+    return withNamed(all(), settings);
   }
 
-  public static List<EngineFactory> withLibraries(List<EngineFactory> designs, Map<String, String> settings) {
+  public static List<EngineFactory> withNamed(List<EngineFactory> installed, Map<String, String> settings) {
+    List<EngineFactory> bases = withLibraries(installed, settings);
+    Stream<EngineFactory> named = namesIn(settings).stream()
+        .filter(name -> bases.stream().noneMatch(each -> each.name().equals(name) && hasOptionDesign(each)))
+        .map(name -> underName(name, settings, bases));
+    return Stream.concat(bases.stream(), named).toList();
+  }
+
+  /// Each NAME of `engine.NAME.design`, in order.
+  public static List<String> namesIn(Map<String, String> settings) {
+    return settings.keySet().stream().map(DESIGN_KEY::matcher).filter(Matcher::matches).map(key -> key.group(1))
+        .sorted().toList();
+  }
+
+  private static EngineFactory underName(String name, Map<String, String> settings, List<EngineFactory> designs) {
+    String baseName = BaseDesign.of(name, settings).strip();
+    String key = BaseDesign.key(checkedName(name, BaseDesign.OPTION));
+    List<String> known = designs.stream().map(EngineFactory::name).toList();
+    UserException.require(!known.contains(name) && !RESERVED_NAMES.contains(name),
+        key + ": the name " + name + " is taken; choose another");
+    UserException.require(known.contains(baseName), key + ": unknown engine '" + baseName + "'; known: "
+        + String.join(", ", known) + ExternalModule.missingModule(baseName, known));
+    EngineFactory base = designs.get(known.indexOf(baseName));
+    UserException.require(!hasOptionDesign(base),
+        key + ": " + baseName + " has an option of its own that is called design; rename that option");
+    String library = settings.getOrDefault(KeyNames.ENGINE_PREFIX + name + ".library", "-");
+    return new NamedDesign(name, base.withLibrary(baseName, library).orElse(base));
+  }
+
+  private static boolean hasOptionDesign(EngineFactory design) {
+    return design.options().stream().anyMatch(option -> option.name().equals(BaseDesign.OPTION));
+  }
+
+  /// The base of a named design, and any other design itself.
+  public static EngineFactory baseOf(EngineFactory design) {
+    return design instanceof NamedDesign named ? named.base() : design;
+  }
+
+  private static List<EngineFactory> withLibraries(List<EngineFactory> designs, Map<String, String> settings) {
     Map<String, EngineFactory> byName = new LinkedHashMap<>();
     designs.forEach(design -> byName.put(design.name(), design));
     new TreeMap<>(settings).forEach((key, library) -> {
       Matcher matcher = LIBRARY_KEY.matcher(key);
       // A jar belongs to RocksDB, whose mistyped name must stay an unknown key.
-      if (matcher.matches() && !library.endsWith(".jar")) {
+      // A named design has this option from its base.
+      if (matcher.matches() && !library.endsWith(".jar") && !settings.containsKey(BaseDesign.key(matcher.group(1)))) {
         String name = matcher.group(1);
         Stream<EngineFactory> hosts = byName.containsKey(name) ? Stream.of(byName.get(name)) : designs.stream();
         hosts.flatMap(host -> host.withLibrary(name, library).stream()).findFirst()
-            .ifPresent(design -> byName.put(checkedName(name), design));
+            .ifPresent(design -> byName.put(checkedName(name, "library"), design));
       }
     });
     return List.copyOf(byName.values());
   }
 
   /// A name is part of the names of files.
-  private static String checkedName(String name) {
-    UserException.require(name.matches("[a-z][a-z0-9-]{0,39}"), KeyNames.ENGINE_PREFIX + name
-        + ".library: a design's name has up to 40 lower-case letters, digits and '-', and begins with a letter");
+  private static String checkedName(String name, String option) {
+    UserException.require(name.matches("[a-z][a-z0-9-]{0,39}"), KeyNames.ENGINE_PREFIX + name + "." + option
+        + ": a design's name has up to 40 lower-case letters, digits and '-', and begins with a letter");
     return name;
   }
 
@@ -105,7 +148,8 @@ public final class Engines {
   }
 
   /// Whether a design's code comes from elsewhere.
-  public static boolean isPlugin(EngineFactory design) {
+  public static boolean isPlugin(EngineFactory named) {
+    EngineFactory design = baseOf(named);
     String source = String.valueOf(design.getClass().getProtectionDomain().getCodeSource().getLocation());
     boolean isInOtherJar = source.matches(".*/(?!rumbench-)[^/]*\\.jar") && !design.isTestEngine();
     return isInOtherJar || !design.getClass().getName().startsWith("org.rumbench.");

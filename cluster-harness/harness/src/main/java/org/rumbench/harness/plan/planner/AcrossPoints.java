@@ -36,7 +36,7 @@ final class AcrossPoints {
     DoubleSummaryStatistics sizes = plan.defaults().cells().stream()
         .filter(cell -> cell.repeat() == 1 && DataSize.FILL_TREE.in(cell.configuration()))
         .map(PlannedCell::configuration).distinct()
-        .mapToDouble(each -> DataSize.treeBytes(each, Engines.withLibraries(installed, each.texts()).stream()
+        .mapToDouble(each -> DataSize.treeBytes(each, Engines.withNamed(installed, each.texts()).stream()
             .filter(design -> plan.designs().contains(design.name())).toList()))
         .summaryStatistics();
     if (sizes.getMin() >= sizes.getMax()) {

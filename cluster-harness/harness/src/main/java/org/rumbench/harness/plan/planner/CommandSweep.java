@@ -232,7 +232,7 @@ public final class CommandSweep {
   }
 
   private Stream<String> idleNotices(ExperimentFile whole, List<PlannedCell> cells) {
-    return Engines.withLibraries(installed, cells.getFirst().configuration().texts()).stream()
+    return Engines.withNamed(installed, cells.getFirst().configuration().texts()).stream()
         .flatMap(design -> EqualTerms.idleNotices(whole, design, cells.stream()
             .filter(cell -> cell.repeat() == 1 && cell.design().equals(design.name()))
             .collect(Collectors.toMap(PlannedCell::sweep, PlannedCell::configuration))));

@@ -43,7 +43,8 @@ public final class ClientThreadSettings {
 
   /// Whether several clients write, and RocksDB is among the `designs` of the run.
   public static boolean haveSerialRocksdbWrites(PlannedCell cell, List<String> designs) {
-    return haveWrites(cell) && designs.stream().anyMatch(design -> design.startsWith("rocksdb-"));
+    return haveWrites(cell)
+        && designs.stream().map(cell.configuration()::baseOf).anyMatch(design -> design.startsWith("rocksdb-"));
   }
 
   private static boolean haveWrites(PlannedCell cell) {

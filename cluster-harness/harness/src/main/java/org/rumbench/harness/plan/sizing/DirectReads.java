@@ -53,7 +53,8 @@ public final class DirectReads {
   /// Whether a design does its own I/O, and may update pages in place. RocksDB only appends.
   public static boolean needsPageCounts(String design, Configuration settings) {
     return !settings.target().isExternal() && !settings.target().hasVirtualTime()
-        && !design.matches("rocksdb-(leveled|universal|blobdb)") && Engines.named(design, settings).isOutside();
+        && !settings.baseOf(design).matches("rocksdb-(leveled|universal|blobdb)")
+        && Engines.named(design, settings).isOutside();
   }
 
   /// Says so if [#temporaryParent] is not the usual one; otherwise empty.

@@ -118,7 +118,7 @@ public final class ExternalEngines {
 
   /// Whether a design is a plugin or a library of the user's.
   public static boolean isUsers(String design, Configuration settings) {
-    if (settings.target().isExternal() || design.matches(SIZED_DESIGNS)) {
+    if (settings.target().isExternal() || settings.baseOf(design).matches(SIZED_DESIGNS)) {
       return false;
     }
     EngineFactory factory = Engines.named(design, settings);
@@ -129,7 +129,8 @@ public final class ExternalEngines {
   public static List<String> notBoundByBudget(List<PlannedCell> cells) {
     Map<String, Configuration> budgeted = new TreeMap<>();
     cells.stream()
-        .filter(cell -> MemoryBudget.bytes(cell.configuration()) > 0 && !cell.design().matches(SIZED_DESIGNS))
+        .filter(cell -> MemoryBudget.bytes(cell.configuration()) > 0)
+        .filter(cell -> !cell.configuration().baseOf(cell.design()).matches(SIZED_DESIGNS))
         .forEach(cell -> budgeted.putIfAbsent(cell.design(), cell.configuration()));
     return budgeted.keySet().stream()
         .filter(design -> Engines.named(design, Objects.requireNonNull(budgeted.get(design))).isOutside())

@@ -155,7 +155,7 @@ public final class JvmMemory {
     UserException.require(clients * (CLIENT_BYTES + MIB) <= heapBytes(settings), String.format(Locale.ROOT,
         "%s is %,d, but the histograms of %,d client threads need more; leave it out, or use fewer threads",
         HEAP, settings.longOf(HEAP), clients));
-    if (designs.stream().anyMatch(design -> hasDirectory(design.name()))) {
+    if (designs.stream().anyMatch(design -> hasDirectory(settings.baseOf(design.name())))) {
       require(settings, records, DIRECT, directoryBytes(settings, records));
     }
   }
@@ -183,8 +183,8 @@ public final class JvmMemory {
   private static long residentMib(String design, Configuration settings, double records) {
     double budgetBytes =
         Math.min((double) MemoryBudget.bytes(settings) * engines(settings), storedBytes(settings, records));
-    return settings.longOf(HEAP)
-        + Math.round(Math.max(budgetBytes, hasDirectory(design) ? directoryBytes(settings, records) : 0) / MIB);
+    double directoryBytes = hasDirectory(settings.baseOf(design)) ? directoryBytes(settings, records) : 0;
+    return settings.longOf(HEAP) + Math.round(Math.max(budgetBytes, directoryBytes) / MIB);
   }
 
   public static long heapBytes(Configuration settings) {

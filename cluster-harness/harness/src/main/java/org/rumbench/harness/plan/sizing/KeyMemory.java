@@ -16,6 +16,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PointSettings;
 import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.method.MethodChoice;
 import org.rumbench.harness.plan.method.PhaseLength;
 import org.rumbench.harness.plan.store.MemoryBudget;
@@ -67,7 +68,8 @@ public final class KeyMemory {
   }
 
   private static boolean holdsAllKeys(EngineFactory design) {
-    return JvmMemory.hasDirectory(design.name()) || design.name().equals(MEMORY);
+    String base = Engines.baseOf(design).name();
+    return JvmMemory.hasDirectory(base) || base.equals(MEMORY);
   }
 
   /// Whether a point has raised the need of an earlier one, which must then be planned again.

@@ -143,6 +143,6 @@ public final class Emulation {
   }
 
   private static boolean isRocksdbOnDisk(EngineFactory design, Configuration settings) {
-    return isOn(settings) && design.name().matches("rocksdb-(leveled|universal|blobdb)");
+    return isOn(settings) && settings.baseOf(design.name()).matches("rocksdb-(leveled|universal|blobdb)");
   }
 }
