@@ -44,6 +44,7 @@ public final class SharedJvmMain {
     OrderlyExit.addHook(Thread.ofPlatform().unstarted(jvm::stop));
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
     var _ = timer.scheduleWithFixedDelay(jvm::showFigures, 1, 1, TimeUnit.SECONDS);
+    var _ = timer.scheduleWithFixedDelay(DeadBuffers.ofThisJvm()::collectIfGrown, 1, 1, TimeUnit.SECONDS);
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     DraftLock lock = null;
     int count = 0;
