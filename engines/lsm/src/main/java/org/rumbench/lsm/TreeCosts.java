@@ -67,8 +67,9 @@ public final class TreeCosts {
 
   /// The costs of the tree and its WAL.
   public Costs costs() {
-    double walBytes = Math.max((double) options.logReserveBytes(), load.bufferEntries() * sizes.logBytes());
-    return costsWithLog(1, sizes.logBytes(), walBytes, (options.maxImmutableMemtables() + 1) * walBytes, List.of());
+    double fullBytes = load.bufferEntries() * sizes.logBytes();
+    double peakBytes = (options.maxImmutableMemtables() + 1) * Math.max((double) options.logReserveBytes(), fullBytes);
+    return costsWithLog(1, sizes.logBytes(), fullBytes / 2, peakBytes, List.of());
   }
 
   /// The costs of the tree and another log, if each write causes `insertsPerWrite` inserts into the tree, and a get

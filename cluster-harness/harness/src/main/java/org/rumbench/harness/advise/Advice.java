@@ -73,6 +73,12 @@ public final class Advice {
         + (hasCandidates() ? "\nThe scale model has " + AdviceText.size(model) + ".\n" + sizeNote() : "");
   }
 
+  /// What to show while the scale model runs.
+  public String openingText() {
+    return AdviceText.question(real) + "\nMeasuring a scale model with " + AdviceText.size(model)
+        + " to correct the forecast; --plan skips this.\n";
+  }
+
   private String sizeNote() {
     return !isModelTooSmall() ? "" : "Note: the scale model has too few records to correct a forecast; for that, add "
         + "--model-data " + (long) Math.ceil(MIN_CORRECTING_RECORDS * model.workload().recordBytes() / 1e6) + "MB.\n";
@@ -106,12 +112,15 @@ public final class Advice {
     }
     Path file = Files.writeString(directory.resolve(CHECK_FILE), Experiments.text("advise-check", check, fitting));
     Expectations.of(model, check, Experiments.plan(file, Map.of()).base(), expected).write(directory);
-    String text = AdviceText.question(real) + AdviceText.measurements(model, run)
-        + AdviceText.forecasts(real, candidates, isModelTooSmall() ? Set.of() : corrected,
-            (correctsOnlyReads() ? "; only reads are" : "") + " corrected by the scale model")
-        + sizeNote();
-    Files.writeString(directory.resolve("advice.txt"), text);
-    return text + "\nTo check the forecasts with " + AdviceText.size(check) + ":\n";
+    String text = AdviceText.forecasts(real, candidates, isModelTooSmall() ? Set.of() : corrected,
+        (correctsOnlyReads() ? "; only reads are" : ",") + " corrected by the scale model") + sizeNote();
+    Files.writeString(directory.resolve("advice.txt"), AdviceText.question(real) + text);
+    return text;
+  }
+
+  /// The size of the check, in words.
+  public String checkSize() {
+    return AdviceText.size(check);
   }
 
   /// The warm-up of a read-heavy workload writes too little to say anything about compaction in the long run.
@@ -128,7 +137,7 @@ public final class Advice {
   private Candidate candidate(EngineFactory design, Map<Quantity, Double> measured) {
     Question question = real.question();
     Candidate nearest = withinSpace(design, measured);
-    if (nearest.fits() || !nearest.isCapable() || nearest.diskBytes() > question.diskBytes()) {
+    if (nearest.fits() || !nearest.isCapable() || nearest.diskBytes() > question.usableDiskBytes()) {
       return nearest;
     }
     List<Candidate> steps = question.steps(design).stream().map(step -> atStep(design, step, measured))
@@ -154,7 +163,7 @@ public final class Advice {
         continue; // A tighter step that writes less has only moved the largest compaction past the end of the work.
       }
       tried.add(next);
-      if (tried.getLast().diskBytes() <= real.question().diskBytes() || !tried.getLast().isCapable()) {
+      if (tried.getLast().diskBytes() <= real.question().usableDiskBytes() || !tried.getLast().isCapable()) {
         return tried.getLast();
       }
     }

@@ -9,38 +9,57 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.analysis.metric.CellSummary;
-import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.text.Units;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.plan.check.WorkloadWords;
+import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.store.DeviceSettings;
 import org.rumbench.harness.run.TextTable;
-import org.rumbench.result.MarkKind;
-import org.rumbench.result.StoredRun;
 import org.rumbench.storage.sim.DeviceModel;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
-/// The advice as text. Each table says whether it is forecast or measured, and at which size.
+/// The advice as text. Each table says that it is a forecast, and for which size.
 final class AdviceText {
-  private static final double DAY_SECONDS = 86_400;
+  private static final String MEMTABLE = "memtableBytes";
   /// Cached data need almost no I/O, and a higher load would say nothing.
   private static final double MAX_LOAD = 1e7;
-  private static final List<Metric> TIMED =
-      List.of(Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99, Metric.RUN_THROUGHPUT);
 
   private AdviceText() {}
 
   static String question(Scale real) {
-    return "node      " + size(real) + "; " + space(real.question()) + "\n" + work(real);
+    Question question = real.question();
+    boolean hasLimit =
+        Double.isFinite(question.diskBytes()) || (question.device().isPresent() && question.operationsPerSecond() > 0);
+    return "node      " + size(real) + "; " + space(question)
+        + (hasLimit ? headroom(question, "; %s of disk space and load stay free") : "") + "\n" + work(real);
   }
 
   static String space(Question question) {
     return Double.isFinite(question.diskBytes()) ? disk(question.diskBytes()) + " of disk" : "no disk limit";
+  }
+
+  /// The `format` with the headroom in percent; empty if there is none.
+  static String headroom(Question question, String format) {
+    return question.headroom() == 0 ? "" : format.replace("%s", percent(question.headroom()));
+  }
+
+  /// Such as `memtable  64 MiB in leveled and size-tiered; 8 MiB in wisckey`; empty if no design has one.
+  private static String memtables(Scale real) {
+    Map<Long, List<String>> designsBySize = new LinkedHashMap<>();
+    for (EngineFactory design : real.question().plan().designs().stream().map(Engines::named).toList()) {
+      EngineOptions options = real.options(design, real.sizes(design));
+      if (options.texts().containsKey(MEMTABLE)) {
+        designsBySize.computeIfAbsent(options.longOf(MEMTABLE), _ -> new ArrayList<>()).add(design.name());
+      }
+    }
+    return designsBySize.isEmpty() ? "" : designsBySize.entrySet().stream()
+        .map(each -> memory((double) each.getKey()) + " in " + list(each.getValue()))
+        .collect(Collectors.joining("; ", "memtable  ", " (engine.DESIGN." + MEMTABLE + ")\n"));
   }
 
   /// The lines of a question that a node and a cluster share.
@@ -57,7 +76,7 @@ final class AdviceText {
       case UNIFORM, LATEST, EXPONENTIAL, SEQUENTIAL ->
           requests.distribution().settingName() + " distribution";
     };
-    return device(real.question()) + String.format(Locale.ROOT, """
+    return device(real.question()) + memtables(real) + String.format(Locale.ROOT, """
         records   %,d, with keys of %,d B and values of %,d B
         workload  %s; %s%s
         work      a load%s, then writes of %.2f times the data (%s)
@@ -132,8 +151,7 @@ final class AdviceText {
     double driveBytes = Double.isFinite(real.question().diskBytes())
         ? real.question().diskBytes()
         : candidates.stream().mapToDouble(Candidate::diskBytes).max().orElseThrow();
-    ToDoubleFunction<Candidate> writtenBytes =
-        each -> rate * workload.writeShare() * workload.recordBytes() * each.value(Quantity.WRITE);
+    double acceptedBytes = rate * workload.writeShare() * workload.recordBytes();
     Map<String, Function<Candidate, String>> columns = new LinkedHashMap<>(Map.of("design", Candidate::design));
     String title = "";
     if (device.isPresent()) {
@@ -150,11 +168,10 @@ final class AdviceText {
           + "background work, without scans; the drive adds its own write amplification.";
       columns.put("read IOPS", each -> Units.number(rate * (workload.getShare() * each.value(Quantity.READ)
           + workload.writeShare() * each.background().requests())));
-      columns.put("written, MB/s", each -> Units.number(writtenBytes.applyAsDouble(each) / 1e6));
+      columns.put("written, MB/s", each -> Units.number(acceptedBytes * each.value(Quantity.WRITE) / 1e6));
     }
     if (rate > 0) {
-      columns.put("drive writes per day",
-          each -> Units.number(writtenBytes.applyAsDouble(each) * DAY_SECONDS / driveBytes));
+      columns.put(Wear.COLUMN, each -> Units.number(Wear.driveWritesPerDay(each, acceptedBytes, driveBytes)));
     }
     return wrapped(title) + table(columns, candidates) + "\n";
   }
@@ -169,26 +186,6 @@ final class AdviceText {
   static String load(Utilisation perOperation) {
     double load = perOperation.fillingLoad(1);
     return load > MAX_LOAD ? "over " + Units.number(MAX_LOAD) : Units.number(load);
-  }
-
-  static String measurements(Scale model, StoredRun run) {
-    List<List<String>> counts = new ArrayList<>(List.of(row("design", Quantity::title, "")));
-    List<List<String>> times = new ArrayList<>(
-        List.of(List.of("design", "max op/s", "read p99, ms", "update p99, ms", "at op/s", "warnings")));
-    for (CellSummary summary : CellSummary.of(run.record())) {
-      Map<Quantity, Double> measured = Quantity.measured(run, summary.design());
-      counts.add(row(summary.design(), quantity -> number(measured.get(quantity)), ""));
-      List<String> row = new ArrayList<>(List.of(summary.design()));
-      TIMED.forEach(metric -> row.add(summary.estimate(metric).map(each -> Units.number(each.median())).orElse("-")));
-      row.add(summary.marks().stream().map(MarkKind::name).collect(Collectors.joining(" ")));
-      times.add(row);
-    }
-    return "\nMEASURED on a scale model with " + size(model) + ", over writes of " + number(model.writesPerRecord())
-        + " times the data\n" + TextTable.render(counts, 1) + "\n" + TextTable.render(times, 1)
-        + wrapped("These times hold for the scale model on this machine. Throughput and tail latency at the real size "
-            + "are unknown." + (model.question().plan().base().text("storage").startsWith("direct")
-                ? ""
-                : " File reads did not bypass the page cache; for that, set storage=direct-reads."));
   }
 
   private static List<String> row(String first, Function<Quantity, String> column, String... last) {

@@ -55,7 +55,7 @@ public final class ClusterAdvice {
     }
     Cluster advised = sizing.advised();
     List<String> blindUpdates = BlindUpdates.ofCluster(question, service, capable).stream().toList();
-    return paragraph(List.of(advice(advised))) + paragraph(blindUpdates)
+    return paragraph(List.of(advice(advised))) + paragraph(fewerWrites(advised)) + paragraph(blindUpdates)
         + paragraph(new Caveats(question, sizing).sentences())
         + table() + paragraph(remarks()) + paragraph(ruledOut) + "\n"
         + heading() + paragraph(notes(question.withData(advised.dataBytes()))) + "\n"
@@ -76,7 +76,7 @@ public final class ClusterAdvice {
     }
     List<String> merits = new ArrayList<>();
     if (sizing.finalists().size() < sizing.smallest().size()) {
-      merits.add("serves the highest load");
+      merits.add(Verdict.merit(question.device().isPresent()));
     }
     if (sizing.finalists().size() > 1) {
       boolean isLeast =
@@ -84,6 +84,14 @@ public final class ClusterAdvice {
       merits.add((merits.isEmpty() ? "" : "then ") + "needs " + (isLeast ? "" : "about ") + "the least disk space");
     }
     return merits.isEmpty() ? advice : advice + " Of the designs with that count, it " + AdviceText.list(merits) + ".";
+  }
+
+  private List<String> fewerWrites(Cluster advised) {
+    return sizing.equalToAdvised().stream().flatMap(other -> {
+      String price = other.size() + ", each with "
+          + Verdict.price(sizing.node(other), List.of(sizing.node(other), sizing.node(advised)));
+      return Wear.remark(sizing.node(advised), sizing.node(other), price).stream();
+    }).toList();
   }
 
   private List<String> remarks() {
@@ -127,7 +135,23 @@ public final class ClusterAdvice {
     return "\nFORECAST from cost models, with " + AdviceText.percent(service.headroom())
         + " of disk space and load free"
         + (service.deployment().replicas() == 1 ? "" : " after the loss of one node") + "\n"
-        + AdviceText.table(columns, sizing.fitting());
+        + AdviceText.table(columns, sizing.fitting()) + writes();
+  }
+
+  /// A table of its own, because one would not fit a terminal.
+  private String writes() {
+    WorkloadProfile workload = question.workload();
+    if (workload.writeShare() == 0) {
+      return "";
+    }
+    Map<String, Function<Cluster, String>> columns = new LinkedHashMap<>(Map.of("design", Cluster::design));
+    columns.put(Quantity.WRITE.title(), each -> AdviceText.number(sizing.node(each).value(Quantity.WRITE)));
+    double bytesPerSecond = service.operationsPerSecond() * workload.writeShare() * workload.recordBytes();
+    if (bytesPerSecond > 0 && Double.isFinite(question.diskBytes())) {
+      columns.put(Wear.COLUMN, each -> Units.number(Wear.driveWritesPerDay(
+          sizing.node(each), bytesPerSecond * service.writeShare(each.nodes()), question.diskBytes())));
+    }
+    return "\n" + AdviceText.table(columns, sizing.fitting());
   }
 
   /// False if some gets ask for absent keys, or if a design probes several files.

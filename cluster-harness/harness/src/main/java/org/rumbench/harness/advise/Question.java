@@ -28,14 +28,15 @@ import org.rumbench.workload.system.WorkloadFiles;
 /// @param dataBytes live key and value bytes
 /// @param diskBytes infinite if there is no limit
 /// @param operationsPerSecond requests that the node serves; 0 if unknown
+/// @param headroom  the fraction of its disk space and of its device's load that stays free
 /// @param given     the settings that the user gave or implied
 /// @param plan      these settings as the planner resolves them, with the engine options for the real memory
 /// @param notes     assumptions to print with the answer
 /// @param deployment the device and the replication, if the user gave any
 /// @param workload  that of the plan, unless the question asks what another would need
 public record Question(
-    double dataBytes, double diskBytes, double operationsPerSecond, Map<String, String> given, ExperimentPlan plan,
-    List<String> notes, Optional<Deployment> deployment, WorkloadProfile workload) {
+    double dataBytes, double diskBytes, double operationsPerSecond, double headroom, Map<String, String> given,
+    ExperimentPlan plan, List<String> notes, Optional<Deployment> deployment, WorkloadProfile workload) {
   /// The settings that some forecast reads, beside those of the replication.
   private static final Pattern FORECAST = Pattern.compile("engines|engine\\..*|plugins\\..*|workload\\..*");
   private static final Pattern FORECAST_OF_DEVICE =
@@ -74,7 +75,7 @@ public record Question(
       padded.put("workload.ycsb.zeropadding", Integer.toString(digits));
       return of(dataBytes, memoryBytes, diskBytes, padded, notes);
     }
-    return new Question(dataBytes, diskBytes, 0, given, plan, notes, Optional.empty(), workload);
+    return new Question(dataBytes, diskBytes, 0, 0, given, plan, notes, Optional.empty(), workload);
   }
 
   /// Reads the workload at its largest size, since the few records of the plan may be fewer than one batch.
@@ -90,13 +91,19 @@ public record Question(
   }
 
   /// The same for a node that serves this request rate.
-  public Question at(double rate, Optional<Deployment> on) {
-    return new Question(dataBytes, diskBytes, rate, given, plan, notes, on, workload);
+  public Question at(double rate, double free, Optional<Deployment> on) {
+    return new Question(dataBytes, diskBytes, rate, free, given, plan, notes, on, workload);
   }
 
   /// The same for a node with this much data.
   Question withData(double bytes) {
-    return new Question(bytes, diskBytes, operationsPerSecond, given, plan, notes, deployment, workload);
+    return withShare(bytes, workload.getWeight());
+  }
+
+  /// The same for a node of a cluster, which serves a smaller part of the gets than of the writes.
+  Question withShare(double bytes, double getWeight) {
+    return new Question(
+        bytes, diskBytes, operationsPerSecond, headroom, given, plan, notes, deployment, workload.weighted(getWeight));
   }
 
   /// The same if all keys are equally popular.
@@ -108,7 +115,8 @@ public record Question(
   Question withWorkload(Map<String, String> changes) {
     Configuration changed = plan.base().with(changes);
     return new Question(
-        dataBytes, diskBytes, operationsPerSecond, given, plan, notes, deployment, WorkloadProfile.of(changed));
+        dataBytes, diskBytes, operationsPerSecond, headroom, given, plan, notes, deployment,
+        WorkloadProfile.of(changed));
   }
 
   /// The device whose load is forecast: none for a workload with scans, whose I/O no cost model knows.
@@ -154,6 +162,11 @@ public record Question(
         .filter(step -> step.keySet().stream().noneMatch(option -> given.containsKey(KeyNames.SHARED_PREFIX + option)
             || given.containsKey(KeyNames.ENGINE_PREFIX + design.name() + "." + option)))
         .toList();
+  }
+
+  /// The disk space that a design may fill.
+  double usableDiskBytes() {
+    return diskBytes * (1 - headroom);
   }
 
   double memoryBytes() {

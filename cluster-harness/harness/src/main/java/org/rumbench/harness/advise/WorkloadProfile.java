@@ -20,7 +20,9 @@ import org.rumbench.workload.WorkloadSpec;
 
 /// A workload in the terms of the cost models. The work is that of a run's warm-up, over which amplification is
 /// measured, or with `isLongRun` that of a node's life.
-record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) {
+///
+/// @param getWeight the part of the gets that a node serves, over its part of the writes
+record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun, double getWeight) {
   /// The overwrites per record of the long run, and the most that the cost models resolve.
   static final int MAX_OVERWRITES = 20;
 
@@ -32,7 +34,11 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
   /// For the warm-up of a cell with these settings, scaled to any number of records.
   static WorkloadProfile of(Configuration settings) {
     CellScript script = new MethodChoice(settings, List.of()).script();
-    return new WorkloadProfile(WorkloadSettings.workload(settings), script, false);
+    return new WorkloadProfile(WorkloadSettings.workload(settings), script, false, 1);
+  }
+
+  WorkloadProfile weighted(double weight) {
+    return new WorkloadProfile(spec, script, isLongRun, weight);
   }
 
   /// The models start from a fresh load, so writes and mean space are taken without the ageing.
@@ -70,7 +76,7 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
 
   private Traffic traffic(long records, double memoryBytes, double operations) {
     return new Traffic(new DataProfile(records, keyBytes(), valueBytes(), Math.round(operations * writeShare())),
-        popularity((double) records), operations * getShare(),
+        popularity((double) records), operations * getShare() * getWeight,
         getShare() == 0 ? 0 : spec.absentShare() * share(OperationType.READ) / getShare(), memoryBytes,
         spec.shape().reachedCompressibility());
   }
@@ -94,7 +100,7 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
   /// A warm-up can end before the largest compaction, which decides whether a design fits, or before the cache
   /// is warm.
   WorkloadProfile longRun() {
-    return new WorkloadProfile(spec, script, overwriteShare() > 0 || writeShare() == 0);
+    return new WorkloadProfile(spec, script, overwriteShare() > 0 || writeShare() == 0, getWeight);
   }
 
   /// The records to load so that the inserts of the warm-up bring them to `records`.

@@ -158,20 +158,27 @@ final class AdviseCommand implements Callable<Integer> {
       return 0;
     }
     Path directory = createDirectory();
-    print(advice.planText() + "\n");
+    print(advice.openingText());
     Path experiment = advice.writeModel(directory);
     Path run = directory.resolve(Advice.MODEL_RUN);
-    int status = RumbenchCommand.execute("run", experiment.toString(), "--out", run.toString());
+    Path log = directory.resolve(Advice.MODEL_RUN + ".txt");
+    int status = RumbenchCommand.execute(
+        "run", experiment.toString(), "--out", run.toString(), MeasuringCommand.LOG, log.toString());
     if (status == UserException.BAD_INPUT) {
+      Files.deleteIfExists(log);
       Files.delete(experiment);
       Files.delete(directory);
+      return status;
     }
     // An overloaded open loop is a result: its latencies are omitted, and no forecast uses them.
     if (status != ExperimentRun.FINE && status != ExperimentRun.OVERLOADED) {
+      print("\n" + Files.readString(log));
       return status;
     }
     String path = RunCommand.typed(directory.toString());
-    print("\n" + advice.conclude(directory)
+    print(advice.conclude(directory)
+        + "\nThe scale model's own measurements:\n  ./rumbench results show " + path + "/" + Advice.MODEL_RUN + "\n"
+        + "To check the forecasts with " + advice.checkSize() + ":\n"
         + "  ./rumbench run " + path + "/" + Advice.CHECK_FILE + " --out " + path + "/check\n"
         + "  ./rumbench advise --check " + path + " " + path + "/check\n");
     return 0;
@@ -208,7 +215,7 @@ final class AdviseCommand implements Callable<Integer> {
 
   private String fromKeys() throws IOException {
     refuseWith("--keys", "--disk", "--device", "--rate", "--compression", "--model-data", "--check-data", "--out",
-        ServiceOptions.DATA);
+        "--headroom", ServiceOptions.DATA);
     if (trace == null || data != null) {
       return KeyAdvice.of(question(data), isPlan);
     }
@@ -277,7 +284,7 @@ final class AdviseCommand implements Callable<Integer> {
           BigDecimal.ONE.subtract(new BigDecimal(WorkloadOptions.share(reads))).toPlainString());
       question = Question.of(dataBytes, memoryBytes, diskBytes, given, notes);
     }
-    return question.at(rate == null ? 0 : rate, deployment);
+    return question.at(rate == null ? 0 : rate, service.headroom(), deployment);
   }
 
   private static Trace open(Path file) {

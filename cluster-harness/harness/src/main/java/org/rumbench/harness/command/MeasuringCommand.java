@@ -23,6 +23,9 @@ import picocli.CommandLine.Option;
 
 /// The options, the progress line and the handling of Ctrl-C of the commands that run an experiment.
 abstract class MeasuringCommand implements Callable<Integer> {
+  /// With it, `advise` keeps the run of its scale model off the terminal.
+  static final String LOG = "--log";
+
   private static final long STOP_SECONDS = 40;
 
   @Option(names = "--set", paramLabel = "KEY=VALUE",
@@ -52,6 +55,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
       description = "Print the whole plan, and end with all tables and their legends. With --plan, also say why each "
           + "derived setting has its value.")
   private boolean isDetailed;
+
+  @Option(names = LOG, hidden = true)
+  private @Nullable Path log;
 
   @Mixin
   private PluginsOption plugins = new PluginsOption();
@@ -108,14 +114,15 @@ abstract class MeasuringCommand implements Callable<Integer> {
     }
     CountDownLatch ended = new CountDownLatch(1);
     LiveLine live = new LiveLine(terminal, Terminal.columns());
-    ExperimentRun run = new ExperimentRun(Home.present(), line(), live.above());
+    PrintStream logged = log == null ? null : new PrintStream(log.toFile(), StandardCharsets.UTF_8);
+    ExperimentRun run = new ExperimentRun(Home.present(), line(), logged == null ? live.above() : logged);
     run.setBrief(!isDetailed);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
       stop(run, ended);
       live.end();
     }));
     live.renewEachSecond(run::present);
-    try {
+    try (logged) {
       return measure(run, given, out);
     } finally {
       live.end();

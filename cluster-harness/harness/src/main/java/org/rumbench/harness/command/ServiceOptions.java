@@ -34,13 +34,13 @@ final class ServiceOptions {
   private @Nullable String writeQuorum;
 
   @Option(names = "--headroom", paramLabel = "SHARE",
-      description = "Disk space and load that stay free after the loss of one node; default: 30%%.")
+      description = "Disk space and load that stay free, in a cluster after the loss of one node; default: 30%%.")
   private @Nullable String headroom;
 
   /// Null unless a cluster is to be sized.
   @Nullable String data() {
-    UserException.require(data != null || (rate == null && headroom == null && settings().isEmpty()),
-        "--total-rate, --replicas, quorums and --headroom size a cluster; write " + DATA + " in place of --data");
+    UserException.require(data != null || (rate == null && settings().isEmpty()),
+        "--total-rate, --replicas and quorums size a cluster; write " + DATA + " in place of --data");
     return data;
   }
 
@@ -55,8 +55,12 @@ final class ServiceOptions {
   Service service(double dataBytes, Deployment deployment) {
     UserException.require(rate == null || (rate > 0 && rate <= 1e9),
         "--total-rate " + rate + ": write requests per second, above 0");
+    return new Service(dataBytes, rate == null ? 0 : rate, deployment, headroom());
+  }
+
+  double headroom() {
     double free = Double.parseDouble(WorkloadOptions.share("--headroom", headroom == null ? "30%" : headroom));
     UserException.require(free <= MAX_HEADROOM, "--headroom " + headroom + ": write at most 90%");
-    return new Service(dataBytes, rate == null ? 0 : rate, deployment, free);
+    return free;
   }
 }

@@ -24,7 +24,7 @@ class ClusterAdviceTest {
     Map<String, String> given = new TreeMap<>(settings);
     given.putAll(Map.of("workload.ycsb.fieldcount", "1", "workload.update", "whole-record"));
     Optional<Deployment> deployment = Deployment.extract(given, true);
-    return Question.of(1e12, memoryBytes, diskBytes, given, List.of()).at(0, deployment);
+    return Question.of(1e12, memoryBytes, diskBytes, given, List.of()).at(0, 0, deployment);
   }
 
   @Test

@@ -8,15 +8,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.metric.Metric;
+import org.rumbench.result.RunStore;
 
 /// `advise` through the command line: its answers, its refusals, and a real scale model with its check.
 @Tag("deep")
 class AdviseCommandTest {
-  private static final String QUESTION = "advise --plan --value-bytes 200 --reads 80% --data 500GB --memory ";
+  private static final String QUESTION = "advise --plan --headroom 0 --value-bytes 200 --reads 80% --data 500GB --memory ";
   private static final String SMALL_VALUES = "advise --plan --value-bytes 300 --reads 70% ";
 
   @Test
@@ -98,7 +101,8 @@ class AdviseCommandTest {
 
   @Test
   void triesTighterSettingsBeforeItRulesADesignOut() {
-    String question = "advise --plan --value-bytes 4000 --reads 10% --data 500GB --memory 64GiB --set engines=bitcask";
+    String question = "advise --plan --value-bytes 4000 --reads 10% --data 500GB --memory 64GiB --set engines=bitcask "
+        + "--headroom 0";
 
     assertThat(output(0, question + " --disk 700GB"))
         .contains("Advice: bitcask", "bitcask fits the disk only with --set engine.bitcask.mergeDeadFraction=0.");
@@ -137,6 +141,54 @@ class AdviseCommandTest {
   }
 
   @Test
+  void bothFormsAdviseASessionStoreTheSameAndShowTheSameWear(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("session.properties"), """
+        recordcount=10000
+        fieldcount=1
+        fieldlength=2000
+        readproportion=0.8
+        updateproportion=0.14
+        insertproportion=0.03
+        deleteproportion=0.03
+        requestdistribution=zipfian
+        writeallfields=true
+        """);
+    String question = "advise --workload " + file + " --zipf 0.8 --memory 16GiB --disk 1TB --device nvme "
+        + "--set engines=leveled,wisckey ";
+    String cluster = output(0, question + "--total-data 400GB --total-rate 30000");
+    String node = output(0, question + "--data 400GB --rate 30000 --plan");
+    String writes = cluster.substring(cluster.indexOf("write amp."));
+
+    assertThat(List.of(cluster, node)).allSatisfy(text -> assertThat(text).containsOnlyOnce("Advice:")
+        .contains("Advice: wisckey", "drive writes per day", "memtable  64 MiB in leveled"));
+    for (String design : List.of("leveled", "wisckey")) {
+      double perDay = 30_000 * 0.17 * 2_023 * column(node, design, 0) * 86_400 / 1e12;
+      assertThat(column(writes, design, 0)).isEqualTo(column(node, design, 0));
+      assertThat(column(writes, design, 1)).isCloseTo(perDay, withinPercentage(1));
+    }
+  }
+
+  @Test
+  void anEqualDesignThatWritesMuchLessIsNamedWithItsPrice() {
+    String question = "advise --value-bytes 4000 --reads 99% --memory 64GiB --disk 4TB --device gp3 ";
+    String remark = "If SSD wear matters, choose bitcask: leveled writes [0-9.]+ times as much. The price of bitcask: ";
+
+    assertThat(output(0, question + "--data 1TB --plan --set engines=leveled,bitcask"))
+        .contains("Advice: leveled.").containsPattern(remark + "[0-9,]+ GB of disk \\(1");
+    assertThat(output(0, question + "--total-data 1TB --set engines=leveled,bitcask"))
+        .contains("Advice: leveled on").containsPattern(remark + "3 nodes, each with [0-9,]+ GB of disk");
+    assertThat(output(0, question + "--data 1TB --plan --set engines=wisckey,bitcask")).doesNotContain("SSD wear");
+  }
+
+  @Test
+  void oneNodeKeepsTheHeadroomOfACluster() {
+    String question = SMALL_VALUES + "--data 200GB --memory 16GiB --disk 300GB --set engines=leveled";
+
+    assertThat(output(0, question)).contains("none fits", "lower --headroom", "limit of 210 GB with 30 % free");
+    assertThat(output(0, question + " --headroom 10%")).contains("Advice: leveled");
+  }
+
+  @Test
   void amongEqualLoadsTheLeastDiskWins() {
     String question = SMALL_VALUES + "--data 200GB --memory 16GiB";
 
@@ -147,7 +199,8 @@ class AdviseCommandTest {
   @Test
   void aDesignThatMissesTheRateWithinTheErrorIsNamedWithTheAdvice() {
     assertThat(output(0, SMALL_VALUES + "--data 200GB --memory 64GiB --device gp3 --rate 11500 "
-        + "--set engines=leveled,size-tiered")).contains("cannot tell that load from that of leveled");
+        + "--headroom 0 --set engines=leveled,size-tiered"))
+        .contains("leveled is ruled out", "So near a limit, leveled is equal");
   }
 
   @Test
@@ -160,7 +213,7 @@ class AdviseCommandTest {
   @Test
   void aLooserStepServesARateThatTheDefaultCannot() {
     String question = "advise --plan --value-bytes 10000 --reads 0% --data 500GB --memory 64GiB --device gp3 "
-        + "--set engines=bitcask";
+        + "--headroom 0 --set engines=bitcask";
     double load = column(output(0, question).replaceFirst("(?s).*load, op/s", ""), "bitcask", 0);
 
     assertThat(output(0, question + " --rate " + 1.05 * load))
@@ -327,11 +380,17 @@ class AdviseCommandTest {
         + "--set run.seconds=1 --set run.rate=100 --set jvm.compiler=c1 --out " + out;
     String check = "advise --check " + out + " " + out;
 
-    assertThat(output(0, ask)).contains("MEASURED on a scale model with 5 MB", "corrected by the scale model");
+    String answer = output(0, ask);
+
+    assertThat(answer).contains("Measuring a scale model with 5 MB", "corrected by the scale model")
+        .containsOnlyOnce("FORECAST").containsOnlyOnce("Advice:").containsOnlyOnce("\nmemtable  ");
+    assertThat(Files.readString(out.resolve("model.txt"))).contains("[1/1] wisckey");
     assertThat(RumbenchCommand.execute("run", out + "/check.yaml", "--out", out + "/check")).isIn(0, 3);
 
     assertThat(output(0, check + "/check")).contains("MEASURED with 20 MB").doesNotContain("not measured")
-        .containsPattern("wisckey +write amp. +[0-9.]+ +[0-9.]+ +[+-][12]?[0-9] %");
+        .containsPattern("wisckey +write amp. +[0-9.]+ +[0-9.]+ +[+-][12]?[0-9] %")
+        .containsPattern(String.format(Locale.ROOT, "wisckey +space amp. +[0-9.]+ +%.2f ", Metric.ENGINE_SPACE_MEAN
+            .of(RunStore.load(out.resolve("check")).record().cells().getFirst()).orElseThrow()));
     assertThat(output(2, check + "/model")).contains("is not the check of this advice");
     assertThat(output(2, ask)).contains("never overwritten");
     Files.writeString(out.resolve("forecasts.json"), "{\"version\": 1}");
