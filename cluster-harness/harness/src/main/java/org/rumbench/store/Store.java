@@ -27,6 +27,7 @@ import java.util.Optional;
 /// **Full disk.** A store that has filled its disk can be reopened and read, and deletes free its space. A put is
 /// refused unless the disk has room for the reserve that this takes: 8 MiB, the memtables and two segments or subtrees,
 /// for each engine. A delete is refused if the design cannot reclaim space before the tombstones use up that room.
+/// With records larger than `memtableBytes`, an opening can need more room, and its error then says how much to free.
 ///
 /// | Exception | Cause |
 /// |---|---|

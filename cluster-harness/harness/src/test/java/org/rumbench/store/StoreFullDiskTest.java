@@ -2,13 +2,17 @@ package org.rumbench.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.rumbench.store.StoreFixture.open;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.cluster.client.system.ClusterException;
 import org.rumbench.runtime.PrivateMount;
 import org.rumbench.storage.StorageFullException;
+import org.rumbench.storage.system.Preallocation;
 
 /// Stores that fill a small file system, in a JVM with its own mount namespace.
 final class StoreFullDiskTest {
@@ -45,6 +50,60 @@ final class StoreFullDiskTest {
       throws IOException {
     assertThat(PrivateMount.tmpfs(directory, 64).run(FullStore.class, design, keyBytes, valueBytes))
         .containsPattern("(" + ending + ")\n$");
+  }
+
+  @Test
+  @Tag("deep")
+  void aReserveThatWasCopiedAsAHoleIsMadeAnew() throws IOException {
+    assertThat(PrivateMount.tmpfs(directory, 64).run(SparseReserve.class)).endsWith("emptied\n");
+  }
+
+  @Test
+  @Tag("deep")
+  void withRecordsLargerThanAMemtableTheErrorSaysHowMuchToFree() throws IOException {
+    assertThat(PrivateMount.tmpfs(directory, 260).run(LargeRecords.class)).endsWith("opened\n");
+  }
+
+  static final class SparseReserve {
+    static void main(String[] arguments) throws IOException {
+      Path data = Path.of(arguments[0], "store");
+      open("leveled", data).close();
+      try (RandomAccessFile hole = new RandomAccessFile(data.resolve("reserve").toFile(), "rw")) {
+        hole.setLength(16 << 20);
+      }
+      StoreFullDiskTest.main(new String[] {arguments[0], "leveled"});
+    }
+  }
+
+  static final class LargeRecords {
+    private static final int VALUE_BYTES = 20_000_000;
+
+    static void main(String[] arguments) throws IOException {
+      Path data = Path.of(arguments[0], "store");
+      Path filler = Path.of(arguments[0], "filler");
+      Path killed = Path.of(arguments[0], "killed");
+      try (Store store = open("leveled", data)) {
+        store.put(new byte[] {1}, new byte[VALUE_BYTES]);
+        // The copy is what a kill would leave: the record is only in the log.
+        try (Stream<Path> files = Files.walk(data)) {
+          for (Path file : files.toList()) {
+            Files.copy(file, killed.resolve(data.relativize(file)));
+          }
+        }
+      }
+      Preallocation.grow(filler, killed.toFile().getUsableSpace());
+
+      String message = catchThrowableOfType(StorageFullException.class, () -> open("leveled", killed)).getMessage();
+
+      long mib = Long.parseLong(String.valueOf(message).replaceFirst(".*; free (\\d+) MiB there.*", "$1"));
+      try (RandomAccessFile file = new RandomAccessFile(filler.toFile(), "rw")) {
+        file.setLength(file.length() - (mib << 20));
+      }
+      try (Store store = open("leveled", killed)) {
+        assertThat(store.get(new byte[] {1}).orElseThrow()).hasSize(VALUE_BYTES);
+      }
+      IO.println("opened");
+    }
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Durability;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.sim.MemoryMedium;
 import org.rumbench.storage.sim.SimulatedDisk;
@@ -34,5 +35,22 @@ final class FullDiskRecoveryTest {
     store.open();
 
     assertThat(store.entries()).hasSize(RECORDS);
+  }
+
+  @Test
+  void theCopiesOfKilledRecoveriesDoNotFillTheDisk() {
+    Rig rig = new Rig(1, SimOptions.DEFAULT, Map.of("segmentBytes", "64k"));
+    rig.medium = new MemoryMedium(new SimulatedDisk(0, 0, 50_000, 0, 0, 300 << 10));
+    rig.open();
+    for (int record = 0; record < RECORDS; record++) {
+      rig.put("key" + record, record + 1, "x".repeat(4500));
+    }
+    rig.kill();
+
+    for (int kill = 0; kill < 20; kill++) {
+      rig.killWhenRecoveryHasCopied(RECORDS * 4500);
+    }
+
+    rig.open().check();
   }
 }

@@ -97,6 +97,26 @@ final class Rig {
   }
 
   Rig open() {
+    OpenJob job = recovery();
+    drive(runtime.environment("store").scheduler().submit(job, Priority.OPEN));
+    engine = job.engine();
+    engine.setPurgeVersion(purgeVersion);
+    return this;
+  }
+
+  /// Starts to open the store, and kills it once its copy has so many bytes.
+  void killWhenRecoveryHasCopied(long bytes) {
+    OpenJob job = recovery();
+    List<String> before = storage().list();
+    JobHandle handle = runtime.environment("store").scheduler().submit(job, Priority.OPEN);
+    runtime.runUntil(() -> handle.isDone() || storage().list().stream()
+        .filter(name -> name.startsWith("merge-") && !before.contains(name))
+        .anyMatch(name -> storage().lengthBytes(name) >= bytes));
+    assertThat(handle.isDone()).as("the recovery has ended: %s", handle.completion()).isFalse();
+    kill();
+  }
+
+  private OpenJob recovery() {
     Environment environment = runtime.environment("store");
     BitcaskFactory factory = new BitcaskFactory();
     Storage life = medium.open(environment);
@@ -105,11 +125,7 @@ final class Rig {
         new BitcaskStore(
             new EngineContext(environment, life, EngineOptions.of(factory.options(), options), events::add));
     store = opening;
-    OpenJob job = new Recovery(opening);
-    drive(environment.scheduler().submit(job, Priority.OPEN));
-    engine = job.engine();
-    engine.setPurgeVersion(purgeVersion);
-    return this;
+    return new Recovery(opening);
   }
 
   /// Runs a job to its end and throws its failure.

@@ -3,9 +3,11 @@ package org.rumbench.harness.targets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.rumbench.cluster.replica.JitteredOptions;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.storage.StorageException;
+import org.rumbench.storage.StorageFullException;
 import org.rumbench.storage.system.Preallocation;
 
 /// The file `reserve` of a node or a store, which holds the space that a start on a full disk needs. Its owner has
@@ -16,11 +18,15 @@ public final class DiskReserve {
 
   /// What a start writes although its logs are empty, such as a manifest.
   private static final int METADATA_BYTES = 2 << 20;
+  /// The largest value, with room for its key.
+  private static final int MAX_RECORD_BYTES = 65 << 20;
 
   private final Path directory;
   private final Path file;
   private final long wholeBytes;
   private final long floorBytes;
+  /// Of all engines together.
+  private final long memtables;
 
   /// The reserve in `directory` for `engineCount` engines of `setup`.
   public DiskReserve(Path directory, StoreSetup setup, int engineCount) {
@@ -30,10 +36,12 @@ public final class DiskReserve {
         ? setup.options()
         : new JitteredOptions(setup.cluster().jitter(), setup.options()).extremes().getLast();
     // Recovery flushes all memtables that the log holds, or copies the last segment and writes its hint file.
-    long flushedBytes = option(largest, "memtableBytes", 0) * (1 + option(largest, "maxImmutableMemtables", 1));
+    long memtablesEach = 1 + option(largest, "maxImmutableMemtables", 1);
+    long flushedBytes = option(largest, "memtableBytes", 0) * memtablesEach;
     long copiedBytes = 2 * option(largest, "segmentBytes", 0);
     long rewrittenBytes = 2 * option(largest, "subtreeBytes", 0);
     this.wholeBytes = engineCount * (SLACK_BYTES + flushedBytes + copiedBytes + rewrittenBytes);
+    this.memtables = engineCount * memtablesEach;
     this.floorBytes = engineCount * (METADATA_BYTES + option(largest, "logReserveBytes", 0) + rewrittenBytes);
   }
 
@@ -71,7 +79,21 @@ public final class DiskReserve {
     return heldBytes() >= wholeBytes;
   }
 
-  /// Frees its space.
+  /// The refusal of a start whose recovery lacked room although the reserve was released. A record that is larger than
+  /// a memtable gets one of its own, and no record is larger than the file that holds it.
+  public StorageFullException refusalOfStart(StorageFullException cause) {
+    try (Stream<Path> files = Files.walk(directory)) {
+      long recordBytes = Math.min(MAX_RECORD_BYTES, files.mapToLong(each -> each.toFile().length()).max().orElse(0));
+      long missingBytes = Math.max(SLACK_BYTES, wholeBytes + memtables * recordBytes - usableBytes());
+      return new StorageFullException("recovery has no room on the disk of " + directory + "; free "
+          + Math.ceilDiv(missingBytes, 1 << 20) + " MiB there, and open it again", cause);
+    } catch (IOException e) {
+      cause.addSuppressed(e);
+      return cause;
+    }
+  }
+
+  /// Frees its space. Every start does so, because a copied file may be a hole that holds none.
   public void release() throws IOException {
     Files.deleteIfExists(file);
   }
