@@ -41,8 +41,7 @@
       <directory>../../workloads</directory>
       <outputDirectory>workloads</outputDirectory>
       <includes>
-        <include>experiments/*.yaml</include>
-        <include>experiments/durations.tsv</include>
+        <include>experiments/*</include>
         <include>specs/*</include>
       </includes>
     </fileSet>
