@@ -128,7 +128,7 @@ final class AmplificationSection {
     }
     List<Figures.Key> legend = WarningLegend.append(
         used.stream().map(cause -> new Figures.Key("bar " + cause.style(), cause.title())).toList(),
-        view.summaries().stream().map(WarningLegend::shownRepeat).toList(),
+        view.summaries().stream().map(CellSummary::shownRepeat).toList(),
         List.of(point.equals(Phase.LOAD) ? Metric.ENGINE_WRITE_LOAD : Metric.ENGINE_WRITE));
     String where = layer.name().toLowerCase(Locale.ROOT) + ", ";
     String name = where + (point.equals(Phase.WARM_UP) ? "equal work" : point);

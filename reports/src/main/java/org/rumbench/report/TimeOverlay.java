@@ -89,7 +89,7 @@ record TimeOverlay(View view, Map<String, SortedMap<Double, Double>> tails) {
   }
 
   private void add(Choice choice, SortedMap<String, String> point, Column column) {
-    TimeCurves curves = new TimeCurves(view.at(point).stream().map(WarningLegend::shownRepeat).toList());
+    TimeCurves curves = new TimeCurves(view.at(point).stream().map(CellSummary::shownRepeat).toList());
     Set<String> names = new LinkedHashSet<>();
     Set<DroppedRounds> dropped = new LinkedHashSet<>();
     for (CellSummary summary : view.at(point)) {

@@ -86,7 +86,7 @@ final class TimeSection {
         keys.add(DroppedRounds.KEY);
       }
       List<Figures.Key> legend = WarningLegend.append(keys,
-          List.of(WarningLegend.shownRepeat(summary)), WarningLegend.timedMetrics(view));
+          List.of(summary.shownRepeat()), WarningLegend.timedMetrics(view));
       html.append(view.figures().half(
           summary.name() + ", repeat " + cell.repeat() + ". Throughput"
               + (cell.events().isEmpty() ? " and latency" : ", latency and background work") + " over time",

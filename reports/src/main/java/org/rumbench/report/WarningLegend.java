@@ -41,11 +41,6 @@ final class WarningLegend {
     return keys;
   }
 
-  /// For a chart that draws one repeat, whose warnings alone apply.
-  static CellSummary shownRepeat(CellSummary summary) {
-    return new CellSummary(summary.design(), summary.sweep(), List.of(summary.shown()), summary.pointName());
-  }
-
   /// Throughput and latency in every measured phase.
   static List<Metric> timedMetrics(View view) {
     return view.phases().stream()

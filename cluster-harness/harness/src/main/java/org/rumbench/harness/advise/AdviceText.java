@@ -170,7 +170,7 @@ final class AdviceText {
           + workload.writeShare() * each.background().requests())));
       columns.put("written, MB/s", each -> Units.number(acceptedBytes * each.value(Quantity.WRITE) / 1e6));
     }
-    if (rate > 0) {
+    if (acceptedBytes > 0) {
       columns.put(Wear.COLUMN, each -> Units.number(Wear.driveWritesPerDay(each, acceptedBytes, driveBytes)));
     }
     return wrapped(title) + table(columns, candidates) + "\n";

@@ -2,12 +2,15 @@ package org.rumbench.harness.advise;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
@@ -29,8 +32,9 @@ public final class ClusterAdvice {
   public ClusterAdvice(Question question, Service service) {
     UserException.require(service.operationsPerSecond() == 0 || !question.workload().hasScans(),
         "--total-rate: the I/O of scans is not forecast; leave it out, and measure the load with run tail-latency");
-    UserException.require(service.operationsPerSecond() == 0 || question.device().isPresent(),
-        "--total-rate needs the device of a node, such as --device gp3");
+    UserException.require(
+        service.operationsPerSecond() == 0 || question.device().isPresent() || Double.isFinite(question.diskBytes()),
+        "--total-rate needs the device of a node, such as --device gp3, or for the wear alone its --disk");
     this.question = question;
     this.service = service;
     for (EngineFactory design : question.modelledDesigns()) {
@@ -72,7 +76,7 @@ public final class ClusterAdvice {
         sizing.equalToAdvised().stream().map(each -> each.design() + " (" + Units.number(each.nodes()) + ")").toList();
     if (!equal.isEmpty()) {
       advice += " Within the error of the forecast, " + AdviceText.list(equal) + (equal.size() == 1 ? " is" : " are")
-          + " equal to it.";
+          + " equal to it, and could need as few nodes.";
     }
     List<String> merits = new ArrayList<>();
     if (sizing.finalists().size() < sizing.smallest().size()) {
@@ -86,12 +90,28 @@ public final class ClusterAdvice {
     return merits.isEmpty() ? advice : advice + " Of the designs with that count, it " + AdviceText.list(merits) + ".";
   }
 
+  /// At most one remark: on the smallest equal cluster that writes much less, or else on one that writes much more.
+  /// With scans, no design is known to be equal.
   private List<String> fewerWrites(Cluster advised) {
-    return sizing.equalToAdvised().stream().flatMap(other -> {
-      String price = other.size() + ", each with "
-          + Verdict.price(sizing.node(other), List.of(sizing.node(other), sizing.node(advised)));
-      return Wear.remark(sizing.node(advised), sizing.node(other), price).stream();
-    }).toList();
+    if (question.workload().hasScans()) {
+      return List.of(Verdict.SCANS);
+    }
+    List<Cluster> equal = sizing.equalToAdvised().stream()
+        .sorted(Comparator.comparingInt(Cluster::nodes)
+            .thenComparingDouble(each -> sizing.node(each).value(Quantity.WRITE)))
+        .toList();
+    return Stream.concat(equal.stream().map(other -> wear(advised, other)),
+        equal.stream().map(other -> wear(other, advised))).flatMap(Optional::stream).limit(1).toList();
+  }
+
+  private Optional<String> wear(Cluster more, Cluster less) {
+    return Wear.remark(sizing.node(more), sizing.node(less), price(less, more));
+  }
+
+  private static String price(Cluster own, Cluster rival) {
+    return "%s, each with up to %s of disk instead of %s, and %s of memory without the cache".formatted(own.size(),
+        AdviceText.disk(own.needs().diskBytes()), AdviceText.disk(rival.needs().diskBytes()),
+        AdviceText.memory(own.needs().memoryBytes()));
   }
 
   private List<String> remarks() {
@@ -101,6 +121,12 @@ public final class ClusterAdvice {
     sizing.fitting().stream().filter(each -> each.needs().memoryBytes() * Verdict.TOLERANCE > question.memoryBytes())
         .forEach(each -> lines.add(each.design() + " fills over 80 % of the memory without a cache, so forecast error "
             + "could change whether it fits."));
+    // A larger cluster is near a limit by its nature, and grows by one node at a time.
+    sizing.fitting().stream().filter(each -> sizing.limit(each).isEmpty())
+        .filter(each -> each.needs().diskBytes() * Verdict.TOLERANCE > question.usableDiskBytes())
+        .forEach(each -> lines.add(each.design() + " is within 20 % of the "
+            + AdviceText.disk(question.usableDiskBytes())
+            + " that a node may fill, so growth or forecast error could add nodes."));
     return lines;
   }
 
@@ -171,6 +197,8 @@ public final class ClusterAdvice {
     List<String> notes = new ArrayList<>(AdviceText.notes(Scale.real(node)));
     if (service.operationsPerSecond() == 0) {
       notes.add("Note: Without --total-rate, the nodes only hold the data; their CPU and network are left out too.");
+    } else if (question.device().isEmpty()) {
+      notes.add("Note: Without --device, the nodes only hold the data, and the rate gives only the wear.");
     }
     if (Math.max(deployment.readQuorum(), deployment.writeQuorum()) == deployment.replicas()) {
       notes.add("Note: A quorum needs every replica, so requests fail while a node is down.");

@@ -57,12 +57,15 @@ final class DesignSizing {
     return new DesignSizing(question, design, curves.stream().map(curve -> curve.on(device)).toList());
   }
 
-  /// At the design's own options, unless another space step wins by more than the error of the forecast. It does not
-  /// fit if [#MAX_NODES] are too few.
+  /// At the design's own options, unless another space step wins by more than the error of the forecast or saves a
+  /// quarter of the nodes. It does not fit if [#MAX_NODES] are too few.
   Cluster fewest(Service service) {
     Cluster own = fewest(service, curves.getFirst(), MAX_NODES);
     Cluster best = own;
-    int most = own.fits() ? leastWithinError(service, own) - 1 : MAX_NODES;
+    // Near the replication factor, a little more data add a large part of the nodes, which a preset may save.
+    int most = own.fits()
+        ? Math.max(leastWithinError(service, own) - 1, (int) (own.nodes / Verdict.LOAD_TOLERANCE))
+        : MAX_NODES;
     for (NodeCurve curve : curves.subList(1, curves.size())) {
       if (most >= service.deployment().replicas() && cluster(service, curve, most).fits()) {
         best = fewest(service, curve, most);
@@ -77,7 +80,7 @@ final class DesignSizing {
     return fewest(service.lighter(loadTolerance(cluster)), curveOf(cluster), cluster.nodes).nodes;
   }
 
-  double loadTolerance(Cluster cluster) {
+  private double loadTolerance(Cluster cluster) {
     return Verdict.loadTolerance(cluster.dataBytes, question.memoryBytes());
   }
 

@@ -56,6 +56,8 @@ public record Question(
         throw new UserException("--set " + key + ": advise chooses this setting; use --data, --memory or --trace");
       }
     }
+    UserException.require(Engines.namesIn(given).isEmpty(),
+        "advise takes no named design; set the option under the name of its base, and ask once for each value");
     UserException.require(!hasBatches(given), NO_BATCHES);
     Map<String, String> settings = new TreeMap<>(given);
     settings.put(MemoryBudget.KEY, Long.toString((long) memoryBytes >> 20));

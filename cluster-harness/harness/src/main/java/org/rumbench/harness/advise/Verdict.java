@@ -24,6 +24,9 @@ final class Verdict {
   /// The error of a forecast amplification.
   static final double TOLERANCE = 1.2;
 
+  static final String SCANS = "The I/O of scans is not forecast, so the loads are not compared; for that, give your "
+      + "workload to ./rumbench run tail-latency.";
+
   private Verdict() {}
 
   /// The error of the load that is forecast for a node.
@@ -76,48 +79,54 @@ final class Verdict {
     AdviceRule rule = AdviceRule.of(question);
     List<String> lines = new ArrayList<>();
     if (fitting.isEmpty()) {
-      List<Candidate> close = equalNearLimits(all, List.of(), rule);
+      List<Candidate> close = narrowMisses(all, fitting, rule);
       lines.add("Advice: none fits. Raise the limits, " + (question.headroom() > 0 ? "lower --headroom, " : "")
           + "or spread the data over more nodes."
           + (close.isEmpty() ? "" : " Within the error of the forecast, " + names(close) + " could fit."));
       return lines;
     }
-    boolean isUncompared = question.workload().hasScans() && fitting.size() > 1;
+    boolean hasScans = question.workload().hasScans();
     List<Candidate> finalists = rule.finalists(fitting);
-    List<Candidate> best = isUncompared ? fitting : rule.best(fitting);
-    List<Candidate> close = equalNearLimits(all, best, rule);
-    String choice = isUncompared
-        ? names(fitting) + " fit. The I/O of scans is not forecast, so they are not compared; compare their throughput "
-            + "in the report of the scale model."
-        : choice(fitting, finalists, best, question.device().isPresent());
-    lines.add("Advice: " + choice + (close.isEmpty() ? "" : " So near a limit, " + names(close)
-        + (close.size() == 1 ? " is" : " are") + " equal within the error of the forecast."));
+    List<Candidate> best = rule.best(fitting);
+    lines.add("Advice: " + choice(fitting, finalists, best, question) + nearLimits(all, fitting, best, rule));
     best.forEach(each -> lines.add("The price of " + each.design() + ": " + price(each, fitting) + "."));
     Candidate mostWriting = Collections.max(best, Comparator.comparingDouble(each -> each.value(Quantity.WRITE)));
-    Stream.concat(finalists.stream(), close.stream().filter(Candidate::fits)).distinct()
-        .forEach(each -> Wear.remark(mostWriting, each, price(each, fitting)).ifPresent(lines::add));
+    finalists.stream().min(Comparator.comparingDouble(each -> each.value(Quantity.WRITE))).filter(_ -> !hasScans)
+        .flatMap(least -> Wear.remark(mostWriting, least, price(least, fitting))).ifPresent(lines::add);
     boolean isMixed = rule.getShare() > 0 && rule.writeShare() > 0;
-    if (question.device().isEmpty() && isMixed && fitting.size() > 1 && !isUncompared) {
+    if (question.device().isEmpty() && isMixed && fitting.size() > 1 && !hasScans) {
       lines.add("Least I/O at these amplifications: " + byMix(fitting, question) + ".");
     }
     return lines;
   }
 
-  /// The other designs that would win if a forecast near a limit erred: they may fit, and lose to no design that
-  /// surely does with its own options.
-  private static List<Candidate> equalNearLimits(List<Candidate> all, List<Candidate> best, AdviceRule rule) {
-    List<Candidate> sure = all.stream()
-        .filter(each -> each.fits() && each.step().isEmpty() && each.fitsWithError(rule.node(), 1)).toList();
-    return all.stream().filter(each -> !best.contains(each) && each.fitsWithError(rule.node(), -1))
-        .filter(each -> sure.stream().allMatch(rival -> rule.best(List.of(each, rival)).contains(each)))
-        .filter(each -> !sure.containsAll(best) || !sure.contains(each))
+  /// What the advice would be if a forecast near a limit erred.
+  private static String nearLimits(
+      List<Candidate> all, List<Candidate> fitting, List<Candidate> best, AdviceRule rule) {
+    List<Candidate> missed = narrowMisses(all, fitting, rule);
+    String text = missed.isEmpty() ? "" : " Within the error of the forecast, " + names(missed)
+        + " could fit too, and would be at least equal.";
+    List<Candidate> others = fitting.stream().filter(each -> !best.contains(each)).toList();
+    boolean isSure = best.stream().anyMatch(each -> each.fitsWithError(rule.node(), 1));
+    return isSure || others.isEmpty() ? text : text + " If " + names(best) + " should not fit after all, the next "
+        + "best is " + names(rule.best(others)) + ".";
+  }
+
+  /// Those that are ruled out by less than the error of the forecast, and would otherwise be among the best.
+  private static List<Candidate> narrowMisses(List<Candidate> all, List<Candidate> fitting, AdviceRule rule) {
+    return all.stream().filter(each -> !each.fits() && each.fitsWithError(rule.node(), -1))
+        .filter(each -> rule.best(Stream.concat(fitting.stream(), Stream.of(each)).toList()).contains(each))
         .toList();
   }
 
   private static String choice(
-      List<Candidate> fitting, List<Candidate> finalists, List<Candidate> best, boolean hasDevice) {
+      List<Candidate> fitting, List<Candidate> finalists, List<Candidate> best, Question question) {
+    boolean hasDevice = question.device().isPresent();
     if (fitting.size() == 1) {
       return names(best) + ", the only design that fits.";
+    }
+    if (question.workload().hasScans()) {
+      return names(best) + ", for the least disk space. " + SCANS;
     }
     if (finalists.size() == 1) {
       return names(best) + ", which " + merit(hasDevice) + " of the designs that fit (forecast).";
@@ -133,7 +142,7 @@ final class Verdict {
     return hasDevice ? "serves the highest load" : "has the least I/O per operation";
   }
 
-  static String price(Candidate chosen, List<Candidate> fitting) {
+  private static String price(Candidate chosen, List<Candidate> fitting) {
     // WiscKey's key tree lives in the cache, which this memory leaves out.
     List<Candidate> alike = fitting.stream().filter(each -> each.isWisckey() == chosen.isWisckey()).toList();
     return need(chosen, fitting, Candidate::diskBytes, AdviceText::disk, "disk")

@@ -18,13 +18,13 @@ final class Wear {
     return acceptedBytesPerSecond * design.value(Quantity.WRITE) * DAY_SECONDS / driveBytes;
   }
 
-  /// Empty unless `other`, which serves as well as the advised design, writes much less.
-  static Optional<String> remark(Candidate advised, Candidate other, String price) {
-    double own = other.value(Quantity.WRITE);
-    double factor = advised.value(Quantity.WRITE) / own;
+  /// Of two designs that serve equally well; empty unless the second writes much less.
+  static Optional<String> remark(Candidate more, Candidate less, String price) {
+    double own = less.value(Quantity.WRITE);
+    double factor = more.value(Quantity.WRITE) / own;
     return Optional.of(String.format(Locale.ROOT,
             "If SSD wear matters, choose %s: %s writes %.1f times as much. The price of %s: %s.",
-            other.design(), advised.design(), factor, other.design(), price))
+            less.design(), more.design(), factor, less.design(), price))
         .filter(_ -> own > 0 && factor >= NOTABLE_FACTOR);
   }
 }

@@ -158,10 +158,10 @@ final class AdviseCommand implements Callable<Integer> {
       return 0;
     }
     Path directory = createDirectory();
-    print(advice.openingText());
     Path experiment = advice.writeModel(directory);
     Path run = directory.resolve(Advice.MODEL_RUN);
     Path log = directory.resolve(Advice.MODEL_RUN + ".txt");
+    print(advice.openingText() + "Its duration and progress are in " + log + "\n");
     int status = RumbenchCommand.execute(
         "run", experiment.toString(), "--out", run.toString(), MeasuringCommand.LOG, log.toString());
     if (status == UserException.BAD_INPUT) {

@@ -36,15 +36,16 @@ class OneAdviceTest {
     long seed = Seeds.one(1);
     SplittableRandom random = new SplittableRandom(seed);
     SoftAssertions softly = new SoftAssertions();
-    int advised = 0;
+    int outright = 0;
     for (int round = 0; round < Integer.getInteger("rounds", 8); round++) {
-      advised += check(random.split(), softly, "-Dseed=" + seed + ", round " + round) ? 1 : 0;
+      outright += check(random.split(), softly, "-Dseed=" + seed + ", round " + round) ? 1 : 0;
     }
+    IO.println(outright + " agree outright");
     softly.assertAll();
-    assertThat(advised).isPositive();
+    assertThat(2 * outright).isGreaterThan(Integer.getInteger("rounds", 8));
   }
 
-  /// Returns whether any design fits the service.
+  /// Returns whether one node gets the design as its advice, and not only in the sentences on its limits.
   private static boolean check(SplittableRandom random, SoftAssertions softly, String source) throws IOException {
     Map<String, String> settings = new TreeMap<>(Map.of(
         "workload.ycsb.fieldlength", Long.toString(Math.round(Math.pow(10, random.nextDouble(2, 4.3))))));
@@ -78,6 +79,6 @@ class OneAdviceTest {
         .as("%s: %s%n%s", source, sizing.fitting().stream().map(each -> each.design() + each.step() + each.nodes())
             .toList(), text)
         .contains(advised.design());
-    return true;
+    return line.replaceFirst("[.].*", "").contains(advised.design());
   }
 }

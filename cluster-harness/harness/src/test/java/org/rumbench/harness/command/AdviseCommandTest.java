@@ -161,6 +161,8 @@ class AdviseCommandTest {
 
     assertThat(List.of(cluster, node)).allSatisfy(text -> assertThat(text).containsOnlyOnce("Advice:")
         .contains("Advice: wisckey", "drive writes per day", "memtable  64 MiB in leveled"));
+    assertThat(cluster).contains("choose wisckey: leveled writes 6.", "wisckey is within 20 % of the 700 GB");
+    assertThat(node).contains("If wisckey should not fit after all, the next best is leveled.").doesNotContain("equal");
     for (String design : List.of("leveled", "wisckey")) {
       double perDay = 30_000 * 0.17 * 2_023 * column(node, design, 0) * 86_400 / 1e12;
       assertThat(column(writes, design, 0)).isEqualTo(column(node, design, 0));
@@ -176,8 +178,36 @@ class AdviseCommandTest {
     assertThat(output(0, question + "--data 1TB --plan --set engines=leveled,bitcask"))
         .contains("Advice: leveled.").containsPattern(remark + "[0-9,]+ GB of disk \\(1");
     assertThat(output(0, question + "--total-data 1TB --set engines=leveled,bitcask"))
-        .contains("Advice: leveled on").containsPattern(remark + "3 nodes, each with [0-9,]+ GB of disk");
+        .contains("Advice: leveled on").containsPattern(remark + "3 nodes, each with up to [0-9,]+ GB of disk");
+    assertThat(output(0, question + "--total-data 1TB")).containsOnlyOnce("SSD wear").contains("3 nodes, each with");
     assertThat(output(0, question + "--data 1TB --plan --set engines=wisckey,bitcask")).doesNotContain("SSD wear");
+  }
+
+  @Test
+  void aPresetThatSavesManyNodesIsTakenByBothForms() {
+    String question = "advise --value-bytes 2000 --reads 80% --zipf 0.8 --memory 16GiB --disk 1TB --device nvme "
+        + "--set engines=leveled,wisckey ";
+
+    assertThat(List.of("--total-data 500GB --total-rate 15000", "--data 500GB --rate 15000 --plan"))
+        .allSatisfy(form -> assertThat(output(0, question + form))
+            .contains("Advice: wisckey", "--set engine.wisckey.collectDeadShare=0.1"));
+  }
+
+  @Test
+  void withScansBothFormsChooseByDiskSpaceAndSaySo() {
+    String question = "advise --workload e --memory 16GiB --disk 1TB --set engines=leveled,wisckey ";
+
+    assertThat(List.of("--total-data 300GB", "--data 300GB --plan"))
+        .allSatisfy(form -> assertThat(output(0, question + form))
+            .contains("Advice: leveled", "The I/O of scans is not forecast").doesNotContain("SSD wear"));
+  }
+
+  @Test
+  void wearNeedsADiskARateAndWritesButNoDevice() {
+    String question = "advise --value-bytes 2000 --memory 16GiB --disk 1TB --set engines=bitcask --reads ";
+
+    assertThat(output(0, question + "80% --total-data 300GB --total-rate 10000")).contains("drive writes per day");
+    assertThat(output(0, question + "100% --data 300GB --rate 10000 --plan")).doesNotContain("drive writes per day");
   }
 
   @Test
@@ -200,7 +230,7 @@ class AdviseCommandTest {
   void aDesignThatMissesTheRateWithinTheErrorIsNamedWithTheAdvice() {
     assertThat(output(0, SMALL_VALUES + "--data 200GB --memory 64GiB --device gp3 --rate 11500 "
         + "--headroom 0 --set engines=leveled,size-tiered"))
-        .contains("leveled is ruled out", "So near a limit, leveled is equal");
+        .contains("leveled is ruled out", "leveled could fit too, and would be at least equal");
   }
 
   @Test
@@ -371,6 +401,8 @@ class AdviseCommandTest {
         "1GiB --compression 0.01", "a ratio from 1 to 20",
         "1GiB --check a b", "takes no other option")
         .forEach((arguments, message) -> assertThat(output(2, QUESTION + arguments)).contains(message).hasLineCount(1));
+    assertThat(output(2, QUESTION + "1GiB --set engines=lazy --set engine.lazy.design=wisckey"))
+        .contains("advise takes no named design").hasLineCount(1);
   }
 
   @Test

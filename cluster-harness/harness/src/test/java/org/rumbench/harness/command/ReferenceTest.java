@@ -42,7 +42,8 @@ class ReferenceTest extends ReferenceSections {
     experiments();
     settings();
     paragraph("## Engine options");
-    paragraph("The key is `engine.DESIGN.OPTION`. Sizes accept the suffixes `k`, `m` and `g`.");
+    paragraph("The key is `engine.DESIGN.OPTION`. Sizes accept the suffixes `k`, `m` and `g`. "
+        + "`engine.NAME.design` [names a design](experiments.md#named-designs).");
     engineOptions(engine -> !engine.isOutside());
     metrics();
     check("", "\n" + EXTERNAL_ENGINES + "\n");

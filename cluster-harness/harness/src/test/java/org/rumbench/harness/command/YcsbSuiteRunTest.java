@@ -69,6 +69,13 @@ class YcsbSuiteRunTest {
     assertThat(RunText.firstScreen(AnsweredRun.of(stored))).containsPattern("( +tree is cached){3}");
   }
 
+  @Test
+  void theBaseOfANameCannotBeSwept() {
+    assertThat(AdviseOutput.output(2,
+        "run ../../workloads/experiments/tour.yaml --engines x --sweep engine.x.design=wisckey,leveled --plan"))
+        .contains("engine.x.design cannot be swept").hasLineCount(1);
+  }
+
   private static List<Double> numbers(List<Value> values, String design) {
     return values.stream().filter(value -> value.design().equals(design)).map(Value::median).toList();
   }

@@ -78,6 +78,11 @@ public final class CellSummary {
     }).toList();
   }
 
+  /// The same with only its [#shown] repeat, whose warnings alone then apply.
+  public CellSummary shownRepeat() {
+    return new CellSummary(design, baseDesign, sweep, List.of(shown()), pointName, Set.of());
+  }
+
   public String design() {
     return design;
   }
