@@ -164,20 +164,25 @@ public final class ClusterAdvice {
         + AdviceText.table(columns, sizing.fitting()) + writes();
   }
 
-  /// A table of its own, because one would not fit a terminal.
+  /// Lines of their own, because the table would not fit a terminal with them.
   private String writes() {
     WorkloadProfile workload = question.workload();
     if (workload.writeShare() == 0) {
       return "";
     }
-    Map<String, Function<Cluster, String>> columns = new LinkedHashMap<>(Map.of("design", Cluster::design));
-    columns.put(Quantity.WRITE.title(), each -> AdviceText.number(sizing.node(each).value(Quantity.WRITE)));
+    String amplification =
+        byDesign("Write amplification", each -> AdviceText.number(sizing.node(each).value(Quantity.WRITE)));
     double bytesPerSecond = service.operationsPerSecond() * workload.writeShare() * workload.recordBytes();
-    if (bytesPerSecond > 0 && Double.isFinite(question.diskBytes())) {
-      columns.put(Wear.COLUMN, each -> Units.number(Wear.driveWritesPerDay(
-          sizing.node(each), bytesPerSecond * service.writeShare(each.nodes()), question.diskBytes())));
+    if (bytesPerSecond == 0 || !Double.isFinite(question.diskBytes())) {
+      return amplification;
     }
-    return "\n" + AdviceText.table(columns, sizing.fitting());
+    return amplification + byDesign("SSD wear, in " + Wear.COLUMN, each -> Units.number(Wear.driveWritesPerDay(
+        sizing.node(each), bytesPerSecond * service.writeShare(each.nodes()), question.diskBytes())));
+  }
+
+  private String byDesign(String title, Function<Cluster, String> value) {
+    return sizing.fitting().stream().map(each -> each.design() + " " + value.apply(each))
+        .collect(Collectors.joining(", ", title + ": ", ".\n"));
   }
 
   /// False if some gets ask for absent keys, or if a design probes several files.

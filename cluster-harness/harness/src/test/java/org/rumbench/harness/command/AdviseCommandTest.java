@@ -157,7 +157,6 @@ class AdviseCommandTest {
         + "--set engines=leveled,wisckey ";
     String cluster = output(0, question + "--total-data 400GB --total-rate 30000");
     String node = output(0, question + "--data 400GB --rate 30000 --plan");
-    String writes = cluster.substring(cluster.indexOf("write amp."));
 
     assertThat(List.of(cluster, node)).allSatisfy(text -> assertThat(text).containsOnlyOnce("Advice:")
         .contains("Advice: wisckey", "drive writes per day", "memtable  64 MiB in leveled"));
@@ -165,9 +164,14 @@ class AdviseCommandTest {
     assertThat(node).contains("If wisckey should not fit after all, the next best is leveled.").doesNotContain("equal");
     for (String design : List.of("leveled", "wisckey")) {
       double perDay = 30_000 * 0.17 * 2_023 * column(node, design, 0) * 86_400 / 1e12;
-      assertThat(column(writes, design, 0)).isEqualTo(column(node, design, 0));
-      assertThat(column(writes, design, 1)).isCloseTo(perDay, withinPercentage(1));
+      assertThat(listed(cluster, "Write amplification", design)).isEqualTo(column(node, design, 0));
+      assertThat(listed(cluster, "drive writes per day", design)).isCloseTo(perDay, withinPercentage(1));
     }
+  }
+
+  private static double listed(String text, String title, String design) {
+    String pattern = "(?s).*" + title + ":[^\n]*?" + design + " ([0-9]+[.]?[0-9]+).*";
+    return Double.parseDouble(text.replaceFirst(pattern, "$1"));
   }
 
   @Test
@@ -179,8 +183,8 @@ class AdviseCommandTest {
         .contains("Advice: leveled.").containsPattern(remark + "[0-9,]+ GB of disk \\(1");
     assertThat(output(0, question + "--total-data 1TB --set engines=leveled,bitcask"))
         .contains("Advice: leveled on").containsPattern(remark + "3 nodes, each with up to [0-9,]+ GB of disk");
-    assertThat(output(0, question + "--total-data 1TB")).containsOnlyOnce("SSD wear").contains("3 nodes, each with");
-    assertThat(output(0, question + "--data 1TB --plan --set engines=wisckey,bitcask")).doesNotContain("SSD wear");
+    assertThat(output(0, question + "--total-data 1TB")).containsOnlyOnce("SSD wear matters").contains("3 nodes, each with");
+    assertThat(output(0, question + "--data 1TB --plan --set engines=wisckey,bitcask")).doesNotContain("SSD wear matters");
   }
 
   @Test
@@ -199,7 +203,7 @@ class AdviseCommandTest {
 
     assertThat(List.of("--total-data 300GB", "--data 300GB --plan"))
         .allSatisfy(form -> assertThat(output(0, question + form))
-            .contains("Advice: leveled", "The I/O of scans is not forecast").doesNotContain("SSD wear"));
+            .contains("Advice: leveled", "The I/O of scans is not forecast").doesNotContain("SSD wear matters"));
   }
 
   @Test

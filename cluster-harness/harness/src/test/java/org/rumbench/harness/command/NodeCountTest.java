@@ -52,8 +52,8 @@ class NodeCountTest {
         .containsPattern("--set device.readIops=([0-9]+) --set device.writeIops=\\1\n")
         .doesNotContain("at least", "Refilling", "quorums do not", "The row of");
     assertThat(provisioned(README, answer)).isEqualTo(3);
-    assertThat(AdviseOutput.wrapped(0, README).lines().mapToInt(line -> 1 + line.length() / 120).sum())
-        .isLessThanOrEqualTo(30);
+    assertThat(AdviseOutput.wrapped(0, README + " --disk 500GB").lines()
+        .mapToInt(line -> 1 + line.length() / 120).sum()).isLessThanOrEqualTo(30);
   }
 
   @Test
