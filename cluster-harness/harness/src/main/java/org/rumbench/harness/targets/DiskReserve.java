@@ -93,7 +93,7 @@ public final class DiskReserve {
     }
   }
 
-  /// Frees its space. Every start does so, because a copied file may be a hole that holds none.
+  /// Frees its space. Every start that succeeds does so, because a copied file may be a hole that holds none.
   public void release() throws IOException {
     Files.deleteIfExists(file);
   }
