@@ -28,7 +28,8 @@ public final class MemoryBudget {
   public static final List<Key<?>> SETTINGS = List.of(
       Key.count(KEY, 0,
           "memory of each node's engine: memtables, indexes, key directory, and a read cache from what is left; scales "
-              + "the engine's size options unless they are set; 0: no budget").atMost(MAX_MIB).with(Key.Trait.NODE),
+              + "the engine's size options unless they are set; 0: no budget").atMost(MAX_MIB)
+          .with(Key.Trait.NODE, Key.Trait.YCSB),
       Key.count(SIZES, 0,
           "keep the engine's size options at those for this budget, so that a larger one only adds read cache; 0: they "
               + "follow " + KEY).atMost(1 << 20).onlyIf(settings -> bytes(settings) > 0, "there is no memory budget"),

@@ -1,0 +1,61 @@
+package org.rumbench.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `memory.budgetMiB` sizes a store.
+final class StoreBudgetTest {
+  private static final int RECORDS = 12_000;
+
+  @TempDir
+  private Path directory;
+
+  private static Map<String, String> budget(int mib) {
+    return Map.of("memory.budgetMiB", Integer.toString(mib));
+  }
+
+  private long filesAfterFilling(int mib) throws IOException {
+    Path data = directory.resolve("store-" + mib);
+    try (Store store = Store.open("leveled", data, budget(mib))) {
+      StoreFixture.fill(store, 0, RECORDS);
+      store.settle();
+    }
+    return StoreFixture.contents(data).keySet().stream().filter(file -> file.toString().endsWith(".table")).count();
+  }
+
+  @Test
+  void aLargerBudgetMakesLargerFiles() throws IOException {
+    assertThat(filesAfterFilling(64)).isEqualTo(1).isLessThan(filesAfterFilling(1));
+  }
+
+  @ParameterizedTest
+  @Tag("deep")
+  @ValueSource(strings = {"leveled", "size-tiered", "bitcask", "wisckey"})
+  void aDirectoryReopensWithAnotherBudgetOrNone(String design) {
+    int count = 0;
+    for (int mib : new int[] {64, 1, 0, 64}) {
+      try (Store store = Store.open(design, directory, budget(mib))) {
+        StoreFixture.fill(store, count, count + RECORDS);
+      }
+      count += RECORDS;
+    }
+
+    assertThat(StoreFixture.found(design, directory, count)).isEqualTo(count);
+  }
+
+  @Test
+  void aBudgetAboveTheMemoryOfTheJvmIsRefusedBeforeAFileIsMade() {
+    assertThatThrownBy(() -> Store.startCluster("leveled", directory, budget(10_000_000)).close())
+        .hasMessageContaining("needs 30000000 MiB for all engines").hasMessageContaining("-XX:MaxDirectMemorySize");
+    assertThat(directory).isEmptyDirectory();
+  }
+}
