@@ -5,8 +5,11 @@ import static org.rumbench.ycsb.StoreProperties.PREFIX;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
@@ -43,7 +46,6 @@ record ClientPlan(Properties properties, @Nullable WorkloadSpec workload) {
     if (plan.workload != null) {
       StockWorkload.translate(plan.workload, properties);
     }
-    plan.checkLevels();
     return plan;
   }
 
@@ -124,16 +126,16 @@ record ClientPlan(Properties properties, @Nullable WorkloadSpec workload) {
     }
   }
 
-  /// Runs that differ only in the level of another binding would measure the same store.
-  private void checkLevels() {
-    boolean isBare = properties.getProperty(PREFIX + StoreProperties.TARGET, "").strip().equalsIgnoreCase("engine");
-    boolean hasOwnLevel =
-        Stream.of(Levels.KEY, Levels.READ, Levels.WRITE).anyMatch(key -> properties.containsKey(PREFIX + key));
-    List<String> levels = ignored().stream().filter(KnownProperties::isConsistencyLevel).toList();
-    if (!isBare && !hasOwnLevel && !levels.isEmpty()) {
-      throw new UserException(levels.getFirst() + " sets the level of another binding; add -p " + PREFIX + Levels.KEY
-          + "=one, quorum or all, or set " + PREFIX + Levels.READ + " and " + PREFIX + Levels.WRITE);
+  /// None if the user has set our own level.
+  private ForeignLevels levels() {
+    if (Stream.of(Levels.KEY, Levels.READ, Levels.WRITE).anyMatch(key -> properties.containsKey(PREFIX + key))) {
+      return ForeignLevels.NONE;
     }
+    SortedMap<String, String> levels = new TreeMap<>();
+    properties.stringPropertyNames().stream().filter(KnownProperties::isConsistencyLevel)
+        .filter(name -> ignored().contains(name.toLowerCase(Locale.ROOT)))
+        .forEach(name -> levels.put(name, properties.getProperty(name)));
+    return new ForeignLevels(levels);
   }
 
   /// Names the properties without an effect, if there are any.
@@ -153,7 +155,7 @@ record ClientPlan(Properties properties, @Nullable WorkloadSpec workload) {
   }
 
   Demands demands() {
-    return workload == null ? Demands.UNKNOWN : Demands.of(workload, properties);
+    return workload == null ? Demands.UNKNOWN : Demands.of(workload, properties, levels());
   }
 
   boolean isLoading() {

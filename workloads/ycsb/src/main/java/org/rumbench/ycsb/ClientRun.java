@@ -83,7 +83,7 @@ final class ClientRun {
       return;
     }
     if (plan.isLoading()) {
-      LastLoad.write(local.directory(), properties);
+      LastLoad.write(local.directory(), properties, plan.demands().recordBytes());
     }
     if (plan.demands().mayWrite()) {
       // The backlog of an interrupted run is no cost of this one.

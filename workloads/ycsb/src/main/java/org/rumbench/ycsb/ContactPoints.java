@@ -52,6 +52,7 @@ final class ContactPoints {
     try {
       NodeSettings merged = new NodeSettings(cluster.contact().settings()).with(given);
       Configuration settings = Levels.effective(merged.effective(), given.keySet());
+      demands.levels().check(settings);
       // The design may be a plugin that only the nodes have.
       Engines.all().stream().filter(design -> design.name().equals(merged.engine())).forEach(demands::checkDesign);
       demands.checkRecords(cluster.contact().config().limits().maxRecordBytes(),

@@ -15,24 +15,30 @@ import org.rumbench.workload.WorkloadSpec;
 /// @param hasScans    whether it is known to scan
 /// @param mayWrite    false if it is known to only read
 /// @param recordBytes key and value of its largest record; 0 if unknown
-record Demands(boolean hasScans, boolean mayWrite, long recordBytes) {
+record Demands(boolean hasScans, boolean mayWrite, long recordBytes, ForeignLevels levels) {
   /// Of another workload class, or of a client that was started without the launcher.
-  static final Demands UNKNOWN = new Demands(false, true, 0);
+  static final Demands UNKNOWN = new Demands(false, true, 0, ForeignLevels.NONE);
 
   /// The digits of the highest hash.
   private static final int MAX_KEY_DIGITS = 19;
 
-  static Demands of(WorkloadSpec spec, Properties properties) {
+  static Demands of(WorkloadSpec spec, Properties properties, ForeignLevels levels) {
     RecordShape shape = spec.shape();
     String longestName = properties.getProperty("fieldnameprefix", "field") + (shape.fieldCount() - 1);
     int nameBytes = Utf8.encode(longestName, "fieldnameprefix").length;
     int keyBytes = "user".length() + Math.max(MAX_KEY_DIGITS, spec.zeroPadding());
     long recordBytes = keyBytes + NamedFields.length(shape.fieldCount(), nameBytes, shape.fieldBytes());
     if (ClientArguments.isLoading(properties)) {
-      return new Demands(false, true, recordBytes);
+      return new Demands(false, true, recordBytes, levels);
     }
     OperationMix mix = spec.mix();
-    return new Demands(mix.scan() > 0, mix.update() + mix.insert() + mix.readModifyWrite() > 0, recordBytes);
+    boolean mayWrite = mix.update() + mix.insert() + mix.readModifyWrite() > 0;
+    return new Demands(mix.scan() > 0, mayWrite, recordBytes, levels);
+  }
+
+  /// The same on a store that has records of this size, which an update writes back whole.
+  Demands withStored(long storedBytes) {
+    return new Demands(hasScans, mayWrite, Math.max(recordBytes, storedBytes), levels);
   }
 
   /// Refuses a design that would fail every scan.

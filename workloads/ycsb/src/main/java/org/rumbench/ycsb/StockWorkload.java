@@ -26,6 +26,9 @@ final class StockWorkload {
   /// Properties of the client and of our binding, which are no part of a workload.
   private static final Pattern OF_CLIENT =
       Pattern.compile("db|dotransactions|status|label|exportfile|spin\\.sleep|(rumbench|htrace)\\..*");
+  /// The mix of operations and what depends on it, of which a load reads nothing.
+  private static final Pattern OF_MIX =
+      Pattern.compile(".*proportion|(min|max)scanlength|scanlengthdistribution|scanstart|delete(order|batch|method)");
   /// Properties that only `run` ignores.
   private static final Set<String> HONOURED =
       Set.of("operationcount", "maxexecutiontime", "target", "threadcount", "readallfields");
@@ -39,6 +42,9 @@ final class StockWorkload {
     Map<String, String> own = new TreeMap<>();
     properties.stringPropertyNames().stream().filter(OF_CLIENT.asMatchPredicate().negate())
         .forEach(name -> own.put(name.toLowerCase(Locale.ROOT), properties.getProperty(name)));
+    if (ClientArguments.isLoading(properties)) {
+      own.keySet().removeIf(OF_MIX.asMatchPredicate());
+    }
     String source = files.isEmpty() ? "of -p" : String.join(", ", files.stream().map(Path::toString).toList());
     String histogram = own.getOrDefault(HISTOGRAM, "hist.txt");
     Path besideHistogram = files.reversed().stream().filter(file -> Files.exists(file.resolveSibling(histogram)))

@@ -1,5 +1,6 @@
 package org.rumbench.ycsb;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class StoreProperties {
   }
 
   /// The same, fitted to a workload.
-  static StoreSetup setup(Properties properties, Demands demands) {
+  static StoreSetup setup(Properties properties, Demands ofWorkload) {
     // Also for a stock client that was started without the launcher.
     Plugins.addFolder(Home.present().plugins());
     Settings catalogue = Settings.of(Engines.all(ours(properties)), List.of());
@@ -53,7 +54,9 @@ final class StoreProperties {
     // So many operations the client has in flight.
     given.put("load.inFlight", properties.getProperty("threadcount", "1"));
     StoreSetup setup = Stores.setup(design, catalogue, given, PREFIX);
+    Demands demands = ofWorkload.withStored(LastLoad.recordBytes(Path.of(setup.settings().text(DIRECTORY))));
     demands.checkDesign(setup.factory());
+    demands.levels().check(setup.settings());
     if (!setup.settings().target().isBare() && demands.recordBytes() > setup.settings().longOf(RECORD_LIMIT)) {
       demands.checkRecords(MAX_RECORD_BYTES, "a cluster accepts; add -p " + PREFIX + TARGET + "=engine");
       if (given.containsKey(RECORD_LIMIT)) {

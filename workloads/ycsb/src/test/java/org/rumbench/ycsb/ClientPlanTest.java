@@ -2,6 +2,7 @@ package org.rumbench.ycsb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +44,6 @@ class ClientPlanTest {
       readallfields=yes                                | -t    | must be true or false
       dataintegrity=true,fieldlengthdistribution=uniform | -t  | needs fields of constant length
       fieldlengthdistribution=histogram                | -t    | fieldlengthhistogram hist.txt cannot be read
-      cassandra.readconsistencylevel=ONE               | -t    | another binding; add -p rumbench.cluster.level=
       operationcount=0                                 | -t    | -p operationcount=N or -p maxexecutiontime=SECONDS
       operationcount=9000000000                        | -t    | must be a whole number up to 2147483647
       threadcount=0                                    | -t    | add -threads N
@@ -79,9 +79,45 @@ class ClientPlanTest {
       operationcount=0,maxexecutiontime=3           | -t           | operationcount       | 2147483647
       operationcount=1000000000,maxexecutiontime=3  | -t           | operationcount       | 1000000000
       requestdistribution=zipfian,zipfianconstant=2 | -load        | insertcount          | 1000
+      readproportion=0,updateproportion=0           | -load        | insertcount          | 1000
       """)
   void isTranslated(String lines, String options, String name, String value) throws IOException {
     assertThat(plan(lines, options).properties()).containsEntry(name, value);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      cassandra.writeconsistencylevel=QUORUM,cassandra.readconsistencylevel=LOCAL_QUORUM | true
+      mongodb.writeConcern=majority,riak.r_val=2                                         | true
+      cassandra.readconsistencylevel=ONE,rumbench.target=engine                          | true
+      cassandra.readconsistencylevel=ONE                                                 | false
+      cassandra.writeconsistencylevel=ALL                                                | false
+      mongodb.readPreference=primary                                                     | false
+      cassandra.readconsistencylevel=QUORUM,rumbench.cluster.nodes=5,rumbench.cluster.replicas=5 | false
+      """)
+  void theLevelOfAnotherBindingMustBeTheOneInForce(String lines, boolean isInForce) throws IOException {
+    ClientPlan plan = plan(lines, "-t");
+
+    Throwable refusal = catchThrowable(() -> StoreProperties.setup(plan.properties(), plan.demands()));
+
+    if (isInForce) {
+      assertThat(refusal).isNull();
+    } else {
+      assertThat(refusal).hasMessageContaining("another binding; add -p rumbench.cluster.level=");
+    }
+  }
+
+  @Test
+  void aLoadSaysNothingOfTheMix() throws IOException {
+    assertThat(plan("scanproportion=1,maxscanlength=10", "-load").notice()).isEmpty();
+  }
+
+  @Test
+  void theLoadOfAnEarlierReleaseHasNoRecordSize() throws IOException {
+    Files.writeString(directory.resolve("ycsb.load"), "recordcount=30\ninsertorder=hashed\nzeropadding=1\n");
+
+    assertThat(LastLoad.recordBytes(directory)).isZero();
+    assertThat(LastLoad.remedy(directory, plan("", "-t").properties())).startsWith("add -p recordcount=30,");
   }
 
   @Test

@@ -102,11 +102,11 @@ class RumbenchClientTest {
       assertThat(read(client, "k", null)).isEqualTo(Map.of("a", "1"));
       client.cleanup();
 
-      OpenStore open = OpenStore.of(properties, new Demands(true, true, 1_000));
+      OpenStore open = OpenStore.of(properties, new Demands(true, true, 1_000, ForeignLevels.NONE));
       open.store().close();
       assertThat(open.conditions())
           .isEqualTo("leveled, running cluster of 1 node, N=1, R=1, W=1, strict quorums, durability synced");
-      assertThatThrownBy(() -> OpenStore.of(properties, new Demands(false, true, 20_000)))
+      assertThatThrownBy(() -> OpenStore.of(properties, new Demands(false, true, 20_000, ForeignLevels.NONE)))
           .hasMessageContaining("raise their cluster.maxRecordBytes");
 
       properties.setProperty("rumbench.cluster.readQuorum", "2");

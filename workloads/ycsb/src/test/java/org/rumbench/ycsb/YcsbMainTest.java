@@ -82,6 +82,15 @@ class YcsbMainTest {
   }
 
   @Test
+  void aRunUpdatesTheLargeRecordsOfItsLoadWithAnotherBudget() throws Exception {
+    String file = file("recordcount=100\noperationcount=100\nreadproportion=0\nupdateproportion=1\n"
+        + "rumbench.cluster.timeoutMillis=60000");
+    ycsb(0, "-load", file, "-p", "fieldlength=4096", "-p", "rumbench.memory.budgetMiB=32");
+
+    assertThat(ycsb(0, "-t", file)).contains("[UPDATE], Return=OK, 100");
+  }
+
+  @Test
   void missesFailTheRunAndNameTheLoad() throws Exception {
     String file = file("recordcount=1000\noperationcount=1000\nrequestdistribution=sequential\nrumbench.target=engine");
     ycsb(0, "-load", file, "-p", "recordcount=30");
