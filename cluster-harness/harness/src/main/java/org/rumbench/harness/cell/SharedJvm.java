@@ -42,6 +42,8 @@ public final class SharedJvm implements AutoCloseable {
     command.remove("-XX:+AlwaysPreTouch");
     // Simulated files are in the heap, so TLB misses are frequent. Only Linux has this flag.
     command.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages"));
+    // Otherwise glibc keeps the memory of the buffers that DeadBuffers has freed.
+    command.add("-XX:TrimNativeHeapInterval=1000");
     // The error could hit any of the cells, and be taken for its own.
     command.add("-XX:+ExitOnOutOfMemoryError");
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), SharedJvmMain.class.getName()));
