@@ -1,38 +1,30 @@
 package org.rumbench.harness.cell;
 
-import java.lang.management.BufferPoolMXBean;
-import java.lang.management.ManagementFactory;
-import java.util.List;
-import java.util.function.LongSupplier;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.store.MemoryBudget;
 
-/// Frees the direct buffers of finished cells. Only a full collection does that, and a JVM whose heap has room starts
-/// none before the buffers reach their limit, which is far above what a plan counts for the cells that run.
+/// Frees the memtables, caches and key directories that finished cells have left outside the heap. Only a full
+/// collection does that, and a JVM whose heap has room starts none. Any thread.
 final class DeadBuffers {
-  static final long MAX_GROWTH_BYTES = 128L << 20;
+  /// With less, a collection after each of many small cells would cost more than it frees.
+  private static final long MAX_DEAD_BYTES = 128L << 20;
+  /// About what an engine without a budget takes.
+  private static final long USUAL_BUDGET_BYTES = 16L << 20;
 
-  private final LongSupplier directBytes;
   private final Runnable collection;
-  /// The lowest use since the last collection, which frees its buffers only a moment later.
-  private long lowestBytes;
+  private long deadBytes;
 
-  DeadBuffers(LongSupplier directBytes, Runnable collection) {
-    this.directBytes = directBytes;
+  DeadBuffers(Runnable collection) {
     this.collection = collection;
   }
 
-  static DeadBuffers ofThisJvm() {
-    List<BufferPoolMXBean> pools = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class);
-    BufferPoolMXBean direct = pools.stream().filter(pool -> pool.getName().equals("direct")).findFirst().orElseThrow();
-    return new DeadBuffers(direct::getMemoryUsed, System::gc);
-  }
-
-  /// One thread calls this regularly.
-  void collectIfGrown() {
-    long bytes = directBytes.getAsLong();
-    lowestBytes = Math.min(lowestBytes, bytes);
-    if (bytes - lowestBytes > MAX_GROWTH_BYTES) {
+  /// Nothing may refer to the cell's stores any more.
+  synchronized void onCellEnded(Configuration settings) {
+    long budgetBytes = MemoryBudget.bytes(settings) > 0 ? MemoryBudget.bytes(settings) : USUAL_BUDGET_BYTES;
+    deadBytes += budgetBytes * (settings.target().isBare() ? 1 : settings.intOf("cluster.nodes"));
+    if (deadBytes >= MAX_DEAD_BYTES) {
+      deadBytes = 0;
       collection.run();
-      lowestBytes = bytes;
     }
   }
 }

@@ -31,6 +31,7 @@ public final class SharedJvmMain {
   private final ExecutorService threads;
   private final Map<Integer, CellRun> running = new ConcurrentHashMap<>();
   private final Map<Integer, CellWatchdog> watchdogs = new ConcurrentHashMap<>();
+  private final DeadBuffers deadBuffers = new DeadBuffers(System::gc);
   private volatile boolean isStopped;
 
   private SharedJvmMain(int threadCount) {
@@ -44,7 +45,6 @@ public final class SharedJvmMain {
     OrderlyExit.addHook(Thread.ofPlatform().unstarted(jvm::stop));
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
     var _ = timer.scheduleWithFixedDelay(jvm::showFigures, 1, 1, TimeUnit.SECONDS);
-    var _ = timer.scheduleWithFixedDelay(DeadBuffers.ofThisJvm()::collectIfGrown, 1, 1, TimeUnit.SECONDS);
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     DraftLock lock = null;
     int count = 0;
@@ -73,7 +73,11 @@ public final class SharedJvmMain {
 
   private synchronized void submit(int number, CellRequest request) {
     if (!isStopped) {
-      threads.execute(() -> print(number, EXIT + measure(number, request)));
+      threads.execute(() -> {
+        int status = measure(number, request);
+        deadBuffers.onCellEnded(request.settings());
+        print(number, EXIT + status);
+      });
     }
   }
 

@@ -2,36 +2,26 @@ package org.rumbench.harness.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.harness.plan.Configuration;
 
-/// Thirty cells fill their caches one after another, and leave them to the collector.
 class DeadBuffersTest {
-  private static final long STEP_BYTES = 10L << 20;
-  private static final long CELL_BYTES = 50 * STEP_BYTES;
-
-  private long liveBytes;
-  private long deadBytes;
-  private int collections;
-
-  @Test
-  void theBuffersOfFinishedCellsDoNotAddUp() {
-    DeadBuffers buffers = new DeadBuffers(() -> liveBytes + deadBytes, () -> {
-      deadBytes = 0;
-      collections++;
-    });
-    long peakBytes = 0;
+  @ParameterizedTest
+  @CsvSource({"120, 3, 30", "16, 3, 10", "0, 3, 10", "1, 1, 0"})
+  void ofThirtyCellsEachLargeOneIsCollectedAndSmallOnesTogether(String budgetMib, String nodes, int expected) {
+    Configuration settings = new Configuration(
+        new TreeMap<>(Map.of("target", "simulated", "memory.budgetMiB", budgetMib, "cluster.nodes", nodes)));
+    AtomicInteger collections = new AtomicInteger();
+    DeadBuffers buffers = new DeadBuffers(collections::incrementAndGet);
 
     for (int cell = 0; cell < 30; cell++) {
-      for (int second = 0; second < 100; second++) {
-        liveBytes = Math.min(CELL_BYTES, liveBytes + STEP_BYTES);
-        peakBytes = Math.max(peakBytes, liveBytes + deadBytes);
-        buffers.collectIfGrown();
-      }
-      deadBytes += liveBytes;
-      liveBytes = 0;
+      buffers.onCellEnded(settings);
     }
 
-    assertThat(peakBytes).isLessThanOrEqualTo(CELL_BYTES + DeadBuffers.MAX_GROWTH_BYTES + STEP_BYTES);
-    assertThat(collections).isLessThanOrEqualTo(30 * 4);
+    assertThat(collections).hasValue(expected);
   }
 }
