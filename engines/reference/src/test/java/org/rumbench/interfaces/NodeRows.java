@@ -18,6 +18,8 @@ final class NodeRows {
   static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
   private static final Pattern VERSION = Pattern.compile("v=(\\S+)");
   private static final int LOAD_THREADS = 16;
+  /// A get of one node becomes faster until about the seventh round.
+  private static final int WARM_UP_ROUNDS = 8;
   /// With its key, such a value is within the default of `cluster.maxRecordBytes`.
   private static final int MAX_VALUE_BYTES = 10_000;
 
@@ -56,6 +58,7 @@ final class NodeRows {
         # One or three nodes of leveled with their defaults and the Java client at QUORUM, beside one Redis %s with a
         # connection per thread. Both fsync each write before they answer. Keys are uniform; all is on loopback.
         # The nodes' compactions can last into the turn of Redis.
+        # The rows nodes/3 have three replicas against one Redis, so they show the cost of replication.
         """.formatted(VERSION.matcher(version).results().findFirst().orElseThrow().group(1)));
     for (int nodes : selected.stream().map(Row::nodes).distinct().toList()) {
       List<Row> rows = selected.stream().filter(row -> row.nodes() == nodes).toList();
@@ -106,7 +109,7 @@ final class NodeRows {
         int count = options.scaled((row.isPut() ? 500 : 1500) * (row.threads() == 1 ? 1 : 4), bytes);
         Records.Call ours = call(cluster, records, row.isPut());
         Records.Call peer = call(redis, records, row.isPut());
-        Rounds.compare(row.name(), "us/op", 1, options.rounds,
+        Rounds.compare(row.name(), "us/op", WARM_UP_ROUNDS, options.rounds,
             round -> Records.micros(row.threads(), records.draw(count, 0, round), ours),
             round -> Records.micros(row.threads(), records.draw(count, 0, round), peer));
       }

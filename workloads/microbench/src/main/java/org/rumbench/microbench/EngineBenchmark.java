@@ -97,8 +97,11 @@ public class EngineBenchmark {
     engine.close();
   }
 
-  /// Overwrites a record, which is handed to the operating system.
+  /// Overwrites a record, which is handed to the operating system. The backlog of background work takes longer to
+  /// become steady than the JIT compiler does, and each iteration has to span its swings.
   @Benchmark
+  @Warmup(iterations = 10, time = 1)
+  @Measurement(iterations = 5, time = 2)
   public WriteStatus put(Client client) {
     return engine.put(client.random.nextInt(records));
   }
