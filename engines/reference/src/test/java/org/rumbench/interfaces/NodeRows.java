@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -18,6 +19,8 @@ final class NodeRows {
   static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
   private static final Pattern VERSION = Pattern.compile("v=(\\S+)");
   private static final int LOAD_THREADS = 16;
+  /// The JIT compiler of each node needs this long, with flushes and compactions among its work.
+  private static final Duration WARM_UP = Duration.ofSeconds(20);
   /// A get of one node becomes faster until about the seventh round.
   private static final int WARM_UP_ROUNDS = 8;
   /// With its key, such a value is within the default of `cluster.maxRecordBytes`.
@@ -55,8 +58,9 @@ final class NodeRows {
     }
     String version = Processes.run(List.of("redis-server", "--version"));
     Rounds.heading("""
-        # One or three nodes of leveled with their defaults and the Java client at QUORUM, beside one Redis %s with a
-        # connection per thread. Both fsync each write before they answer. Keys are uniform; all is on loopback.
+        # One or three nodes of leveled and the Java client at QUORUM, beside one Redis %s with a connection per thread.
+        # The nodes have the sizes of the rows of Store, as Redis rewrites its log from 64 MB on.
+        # Both fsync each write before they answer. Keys are uniform; all is on loopback.
         # The nodes' compactions can last into the turn of Redis.
         # The rows nodes/3 have three replicas against one Redis, so they show the cost of replication.
         """.formatted(VERSION.matcher(version).results().findFirst().orElseThrow().group(1)));
@@ -88,8 +92,10 @@ final class NodeRows {
   private RemoteCluster start(Path directory, List<Integer> ports) throws Exception {
     String founders = ports.stream().map(port -> "127.0.0.1:" + port).collect(joining(","));
     for (int port : ports) {
-      List<String> words = List.of(
-          "node", directory.resolve("node" + port).toString(), "--listen", "127.0.0.1:" + port, "--new", founders);
+      List<String> words = new ArrayList<>(List.of(
+          "node", directory.resolve("node" + port).toString(), "--listen", "127.0.0.1:" + port, "--new", founders));
+      BareRocksdb.EQUAL_SETTINGS.forEach(
+          (key, text) -> words.addAll(List.of("--set", key.replace("*", "leveled") + "=" + text)));
       Processes.start(Processes.rumbench(options.ours, words), directory.resolve(port + ".log"));
     }
     Processes.run(Processes.rumbench(options.ours, List.of("client", "-c", founders, "status", "--wait", "120")));
@@ -97,10 +103,12 @@ final class NodeRows {
   }
 
   private void compare(List<Row> rows, RemoteCluster cluster, Redis redis) throws Exception {
-    // The JIT compilers of the client and of every node need this long.
     Records small = new Records(options.scaled(2000), 100);
-    for (int pass = 0; pass < 15; pass++) {
+    Records large = new Records(options.scaled(2000, MAX_VALUE_BYTES), MAX_VALUE_BYTES);
+    long warmNanos = System.nanoTime() + WARM_UP.toNanos() * rows.getFirst().nodes();
+    while (System.nanoTime() < warmNanos) {
       load(small, cluster, redis);
+      load(large, cluster, redis);
     }
     for (int bytes : rows.stream().map(Row::bytes).distinct().toList()) {
       Records records = new Records(options.scaled(2000, bytes), bytes);
