@@ -38,6 +38,7 @@ import org.rumbench.runtime.system.SystemRuntime;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot;
 import org.rumbench.storage.Storage;
+import org.rumbench.storage.system.OwnSync;
 
 /// One bare engine, called on the threads of its users.
 ///
@@ -58,6 +59,8 @@ public final class EngineStore implements Store {
   private final StorageEngine engine;
   /// Null if the store is only inspected.
   private final @Nullable StoreDirectory directory;
+  /// An external engine may wait for a sync within a write.
+  private final boolean runsOwnSyncs;
   private final VirtualThreadLimit readers = new VirtualThreadLimit();
   /// Scans and the fsyncs of writers share it. Closing excludes them, because they keep files beyond the engine's close.
   private final ReadWriteLock usingFiles = new ReentrantReadWriteLock();
@@ -92,6 +95,7 @@ public final class EngineStore implements Store {
       Storage storage, @Nullable StoreDirectory directory) {
     this.directory = directory;
     this.setup = setup;
+    this.runsOwnSyncs = setup.durability() == Durability.SYNCED && !setup.factory().isOutside();
     this.runtime = runtime;
     this.environment = environment;
     this.loop = loop;
@@ -180,6 +184,8 @@ public final class EngineStore implements Store {
   /// The value of a range tombstone is the end of its range.
   private void write(RecordKind kind, byte[] key, byte[] value) {
     Arguments.checkKey(key);
+    // An fsync would block the carrier of a virtual thread.
+    OwnSync own = runsOwnSyncs && !Thread.currentThread().isVirtual() ? OwnSync.ofThisThread() : null;
     Sync sync;
     synchronized (writing) {
       writtenKey.wrap(key);
@@ -191,15 +197,13 @@ public final class EngineStore implements Store {
         case RANGE_TOMBSTONE -> batch.deleteRange(writtenKey, 0, key.length, writtenValue, 0, value.length, ++version);
       }
       sync = nextSync;
-      WriteStatus status = engine.write(batch, setup.durability(), sync);
+      WriteStatus status = writeBatch(sync, kind != RecordKind.VALUE, own);
       while (status == WriteStatus.STALLED) {
         CompletableFuture<Boolean> writable = new CompletableFuture<>();
         engine.onWritable(() -> writable.complete(true));
         writable.join();
-        status = engine.write(batch, setup.durability(), sync);
+        status = writeBatch(sync, kind != RecordKind.VALUE, own);
       }
-      clientBytes += batch.keyBytes() + batch.valueBytes();
-      fence.onWritten(engine, version, kind != RecordKind.VALUE);
       if (status == WriteStatus.DONE) {
         return;
       }
@@ -207,14 +211,34 @@ public final class EngineStore implements Store {
       usingFiles.readLock().lock();
     }
     try {
-      // An fsync would block the carrier of a virtual thread.
-      if (!Thread.currentThread().isVirtual()) {
-        loop.help(storage, sync.done);
+      if (own != null) {
+        loop.help(own);
       }
     } finally {
       usingFiles.readLock().unlock();
     }
     TcpLoop.await(sync.done);
+  }
+
+  /// If the write has to wait for an fsync that it starts, `own` keeps that.
+  private WriteStatus writeBatch(Sync sync, boolean isDelete, @Nullable OwnSync own) {
+    boolean isPending = false;
+    if (own != null) {
+      own.keepNext();
+    }
+    try {
+      WriteStatus status = engine.write(batch, setup.durability(), sync);
+      if (status != WriteStatus.STALLED) {
+        clientBytes += batch.keyBytes() + batch.valueBytes();
+        fence.onWritten(engine, version, isDelete);
+      }
+      isPending = status == WriteStatus.PENDING;
+      return status;
+    } finally {
+      if (own != null && !isPending) {
+        own.release();
+      }
+    }
   }
 
   @Override

@@ -3,8 +3,7 @@ package org.rumbench.store;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import org.rumbench.storage.Storage;
+import org.rumbench.storage.system.OwnSync;
 
 /// An engine's event loop that a waiting writer may run. Waking a thread for the fsync, the loop for its outcome and
 /// then the writer takes about as long as the fsync of a fast disk. Any thread.
@@ -33,21 +32,18 @@ final class WriterLoop implements Executor {
     }
   }
 
-  /// Runs the fsyncs that this thread has started, and reports their outcomes, until `written` is done or no such fsync
-  /// is left. The caller holds no lock that a write needs.
-  void help(Storage storage, Future<?> written) {
+  /// Runs the fsync that this thread has kept, and reports its outcome. The caller holds no lock that a write needs.
+  void help(OwnSync own) {
     boolean hasSynced;
-    do {
-      helperId = Thread.currentThread().threadId();
-      try {
-        hasSynced = storage.runOwnSync();
-      } finally {
-        helperId = NOBODY;
-      }
-      if (hasSynced) {
-        runTasks();
-      }
-    } while (hasSynced && !written.isDone());
+    helperId = Thread.currentThread().threadId();
+    try {
+      hasSynced = own.run();
+    } finally {
+      helperId = NOBODY;
+    }
+    if (hasSynced) {
+      runTasks();
+    }
   }
 
   private synchronized void runTasks() {

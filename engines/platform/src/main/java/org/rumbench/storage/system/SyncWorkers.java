@@ -4,7 +4,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// The few threads of one storage that wait for the device during syncs, so that no event loop has to. They end when
 /// idle.
@@ -20,31 +19,18 @@ final class SyncWorkers {
       new LinkedBlockingQueue<>(),
       Thread.ofPlatform().daemon().name("storage-sync-", 0).factory());
 
-  private volatile @Nullable Submitted latest;
-
-  private record Submitted(long threadId, Runnable sync) {}
-
   SyncWorkers() {
     pool.allowCoreThreadTimeOut(true);
   }
 
   void execute(Runnable sync) {
-    latest = new Submitted(Thread.currentThread().threadId(), sync);
     try {
-      pool.execute(sync);
+      if (pool.isShutdown() || !OwnSync.ofThisThread().offer(sync, pool)) {
+        pool.execute(sync);
+      }
     } catch (RejectedExecutionException e) {
       throw new IllegalStateException("the storage is closed", e);
     }
-  }
-
-  /// Runs the latest sync, if this thread has submitted it and no worker has taken it. Another's might be long.
-  boolean runOwn() {
-    Submitted own = latest;
-    if (own == null || own.threadId != Thread.currentThread().threadId() || !pool.remove(own.sync)) {
-      return false;
-    }
-    own.sync.run();
-    return true;
   }
 
   /// Waits for every sync that a worker has taken or will take.

@@ -3,28 +3,33 @@ package org.rumbench.storage.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class SyncWorkersTest {
   @Test
-  void onlyItsSubmitterRunsAWaitingSyncAndOnlyOnce() throws InterruptedException {
+  void aKeptSyncRunsOnceOnItsThreadAndAnyOtherOnAWorker() {
     SyncWorkers workers = new SyncWorkers();
-    CompletableFuture<Boolean> device = new CompletableFuture<>();
-    for (int i = 0; i < SyncWorkers.THREADS; i++) {
-      workers.execute(device::join);
-    }
-    List<Thread> syncing = new CopyOnWriteArrayList<>();
-    workers.execute(() -> syncing.add(Thread.currentThread()));
+    List<String> onThisThread = new CopyOnWriteArrayList<>();
+    List<String> onWorkers = new CopyOnWriteArrayList<>();
+    Thread thread = Thread.currentThread();
+    Consumer<String> ask =
+        name -> workers.execute(() -> (thread.equals(Thread.currentThread()) ? onThisThread : onWorkers).add(name));
+    OwnSync own = OwnSync.ofThisThread();
 
-    Thread.ofPlatform().start(workers::runOwn).join();
-    assertThat(syncing).isEmpty();
-    assertThat(workers.runOwn()).isTrue();
-    assertThat(workers.runOwn()).isFalse();
-    device.complete(true);
+    own.keepNext();
+    ask.accept("kept");
+    ask.accept("second");
+    assertThat(own.run()).isTrue();
+    assertThat(own.run()).isFalse();
+    own.keepNext();
+    ask.accept("released");
+    own.release();
+    ask.accept("later");
     workers.close();
 
-    assertThat(syncing).containsExactly(Thread.currentThread());
+    assertThat(onThisThread).containsExactly("kept");
+    assertThat(onWorkers).containsExactlyInAnyOrder("second", "released", "later");
   }
 }
