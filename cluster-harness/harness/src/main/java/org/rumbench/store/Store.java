@@ -47,9 +47,9 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
   ///
   /// @param design   the name of a design on the class path, as `./rumbench engines` lists them. The test engines are
   ///                 accepted but are no stores: `noop` discards every write; `stall` and `crash` keep nothing on disk.
-  /// @param settings as for `--set`: `durability`, `storage`, `mappedLog`, `data.limitMiB`, `engine.DESIGN.OPTION`,
-  ///                 and `engine.*.OPTION`, which is ignored if this design lacks the option. Options of other designs
-  ///                 are ignored with a warning, so that one map can serve several designs.
+  /// @param settings as for `--set`: `durability`, `storage`, `mappedLog`, `data.limitMiB`, `memory.budgetMiB`,
+  ///                 `engine.DESIGN.OPTION`, and `engine.*.OPTION`, which is ignored if this design lacks the option.
+  ///                 Options of other designs are ignored with a warning, so that one map can serve several designs.
   static Store open(String design, Path directory, Map<String, String> settings) {
     return Stores.open(design, "engine", directory, settings);
   }

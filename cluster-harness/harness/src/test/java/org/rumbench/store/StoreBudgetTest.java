@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,15 @@ final class StoreBudgetTest {
     }
 
     assertThat(StoreFixture.found(design, directory, count)).isEqualTo(count);
+  }
+
+  @Test
+  void aBudgetThatCannotHoldTheKeysIsNotTakenForAFullDisk() {
+    try (Store store = Store.open("memory", directory, budget(64))) {
+      IntStream.range(0, 90_000).forEach(number -> store.put("key" + number, "v"));
+    }
+
+    assertThatThrownBy(() -> Store.open("memory", directory, budget(1)).close()).hasMessageContaining("memoryBytes");
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,6 +65,43 @@ final class StoreFullDiskTest {
     assertThat(PrivateMount.tmpfs(directory, 260).run(LargeRecords.class)).endsWith("opened\n");
   }
 
+  @Test
+  @Tag("deep")
+  void aKilledStoreOpensWithASmallerBudgetInTheRoomOfItsLargerReserve() throws IOException {
+    assertThat(PrivateMount.tmpfs(directory, 300).run(SmallerBudget.class)).endsWith("opened\n");
+  }
+
+  /// A copy of an idle open store is what a kill would leave: its records are only in the log.
+  private static void copyAsKilled(Path data, Path killed) throws IOException {
+    try (Stream<Path> files = Files.walk(data)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, killed.resolve(data.relativize(file)));
+      }
+    }
+  }
+
+  static final class SmallerBudget {
+    private static final int RECORDS = 2_000;
+
+    static void main(String[] arguments) throws IOException {
+      Path data = Path.of(arguments[0], "store");
+      Path killed = Path.of(arguments[0], "killed");
+      try (Store store = Store.open("leveled", data, Map.of("memory.budgetMiB", "200"))) {
+        IntStream.range(0, RECORDS).forEach(number -> store.put(key(number), PADDING));
+        copyAsKilled(data, killed);
+      }
+      Preallocation.grow(Path.of(arguments[0], "filler"), killed.toFile().getUsableSpace() - (17 << 20));
+
+      try (Store store = open("leveled", killed)) {
+        IntStream.range(0, RECORDS).forEach(number -> assertThat(store.get(key(number))).contains(PADDING));
+      }
+      try (Store store = Store.open("bitcask", data.resolveSibling("new"), Map.of("memory.budgetMiB", "200"))) {
+        assertThatThrownBy(() -> store.put("key", "value")).hasMessageEndingWith("or lower memory.budgetMiB");
+      }
+      IO.println("opened");
+    }
+  }
+
   static final class SparseReserve {
     static void main(String[] arguments) throws IOException {
       Path data = Path.of(arguments[0], "store");
@@ -84,12 +122,7 @@ final class StoreFullDiskTest {
       Path killed = Path.of(arguments[0], "killed");
       try (Store store = open("leveled", data)) {
         store.put(new byte[] {1}, new byte[VALUE_BYTES]);
-        // The copy is what a kill would leave: the record is only in the log.
-        try (Stream<Path> files = Files.walk(data)) {
-          for (Path file : files.toList()) {
-            Files.copy(file, killed.resolve(data.relativize(file)));
-          }
-        }
+        copyAsKilled(data, killed);
       }
       Preallocation.grow(filler, killed.toFile().getUsableSpace());
 

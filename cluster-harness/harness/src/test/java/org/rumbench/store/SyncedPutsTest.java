@@ -2,13 +2,16 @@ package org.rumbench.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +20,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SyncedPutsTest {
   private static final String VALUE = "x".repeat(2_000);
   private static final int PUTS_BEFORE_CLOSE = 200;
+
+  /// A writer that left its fsync to a worker would wait for each.
+  @Test
+  void aSingleWriterWaitsForNoOtherThread(@TempDir Path directory) {
+    LongSupplier waits =
+        () -> ManagementFactory.getThreadMXBean().getThreadInfo(Thread.currentThread().threadId()).getWaitedCount();
+    try (Store store = Store.open("leveled", directory, Map.of("durability", "synced"))) {
+      long before = waits.getAsLong();
+
+      IntStream.range(0, 100).forEach(number -> store.put("key" + number, "value"));
+
+      assertThat(waits.getAsLong() - before).isLessThan(10);
+    }
+  }
 
   @ParameterizedTest
   @CsvSource({"leveled, 1", "leveled, 4", "bitcask, 4", "wisckey, 1", "wisckey, 4"})

@@ -94,8 +94,8 @@ final class StoreProperties {
       RetiredSettings.refuse(key, name);
       String hint = Likely.of(key, known, Math.max(2, key.length() / 4))
           .map(likely -> "did you mean " + PREFIX + likely + "?")
-          .orElse("there are engine, target, durability, storage, data.dir, and cluster.* and engine.* as in "
-              + "./rumbench settings");
+          .orElse("there are engine, target, durability, storage, data.dir, memory.budgetMiB, and cluster.* and "
+              + "engine.* as in ./rumbench settings");
       throw new UserException(name + " is no property of a store; " + hint);
     }
   }

@@ -1,6 +1,7 @@
 package org.rumbench.harness.targets;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -18,8 +19,8 @@ public final class DiskReserve {
 
   /// What a start writes although its logs are empty, such as a manifest.
   private static final int METADATA_BYTES = 2 << 20;
-  /// The largest value, with room for its key.
-  private static final int MAX_RECORD_BYTES = 65 << 20;
+  /// Recovery rewrites no such file.
+  private static final String TABLE_SUFFIX = ".table";
 
   private final Path directory;
   private final Path file;
@@ -69,9 +70,9 @@ public final class DiskReserve {
     return roomBytes() >= wholeBytes;
   }
 
-  /// Whether the disk has less free space than a start needs.
+  /// Whether the disk has less free space than a start needs. The last start may have had larger sizes.
   public boolean isNeeded() {
-    return usableBytes() < wholeBytes;
+    return usableBytes() < Math.max(wholeBytes, heldBytes());
   }
 
   /// Whether it holds all of its space.
@@ -79,15 +80,17 @@ public final class DiskReserve {
     return heldBytes() >= wholeBytes;
   }
 
-  /// The refusal of a start whose recovery lacked room although the reserve was released. A record that is larger than
-  /// a memtable gets one of its own, and no record is larger than the file that holds it.
+  /// The refusal of a start whose recovery lacked room. A large record or a former budget can make a memtable larger
+  /// than the options say, but not larger than its log. If the disk has room for all that, another limit was met.
   public StorageFullException refusalOfStart(StorageFullException cause) {
     try (Stream<Path> files = Files.walk(directory)) {
-      long recordBytes = Math.min(MAX_RECORD_BYTES, files.mapToLong(each -> each.toFile().length()).max().orElse(0));
-      long missingBytes = Math.max(SLACK_BYTES, wholeBytes + memtables * recordBytes - usableBytes());
-      return new StorageFullException("recovery has no room on the disk of " + directory + "; free "
-          + Math.ceilDiv(missingBytes, 1 << 20) + " MiB there, and open it again", cause);
-    } catch (IOException e) {
+      long largestBytes = files.filter(each -> !each.equals(file.toAbsolutePath()))
+          .filter(each -> !each.toString().endsWith(TABLE_SUFFIX))
+          .mapToLong(each -> each.toFile().length()).max().orElse(0);
+      long missingBytes = wholeBytes + memtables * largestBytes - usableBytes();
+      return missingBytes <= 0 ? cause : new StorageFullException("recovery has no room on the disk of " + directory
+          + "; free " + Math.ceilDiv(missingBytes, 1 << 20) + " MiB there, and open it again", cause);
+    } catch (IOException | UncheckedIOException e) {
       cause.addSuppressed(e);
       return cause;
     }

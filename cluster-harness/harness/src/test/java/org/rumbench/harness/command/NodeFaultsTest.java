@@ -98,6 +98,19 @@ class NodeFaultsTest {
     client("status").expect(0);
   }
 
+  /// A copy may have turned the file into a hole, which has its length but holds no space.
+  @Test
+  void aNodeMakesItsReserveAnew() throws IOException {
+    nodes.cluster(ports.subList(0, 1), "").getFirst().stop();
+    Path reserve = directory.resolve("n0/reserve");
+    Path former = Files.createLink(directory.resolve("former"), reserve);
+
+    nodes.thread("node ~/n0").awaitServing();
+
+    assertThat(Files.isSameFile(reserve, former)).isFalse();
+    assertThat(reserve).hasSize(Files.size(former));
+  }
+
   @Test
   void aDirectoryFromBeforeAPurgeIsRefused() throws IOException {
     TestNodes.Started last = nodes.cluster(ports.subList(0, 3), " --set cluster.purgeGraceSeconds=0").getLast();
