@@ -9,14 +9,14 @@ import java.util.stream.Stream;
 
 /// The stock YCSB client on our binding, beside [ThinRocksdb].
 final class YcsbRows {
+  private static final int RUN_SECONDS = 12;
   private static final String TERMS = """
       # The stock YCSB client with workload A and 1 KB records, in a new JVM each time. Ours is leveled, and the peer
       # is a thin binding of one RocksDB. Both have the sizes of the rows of Store, and neither fsyncs its log. A row
       # times the second half of the operations of a load, or of a run of %d s, by the client's own status lines.
       # The row cluster has three replicas against one RocksDB, so it shows the cost of replication.
       # The row cold has our default sizes, as many operations as records, and the whole RunTime of a cold JVM.
-      """;
-  private static final int RUN_SECONDS = 12;
+      """.formatted(RUN_SECONDS);
   private static final int FEW_RECORDS = 50_000;
   private static final int MANY_RECORDS = 500_000;
   private static final Pattern RUN_TIME = Pattern.compile("\\[OVERALL], RunTime\\(ms\\), (\\d+)");
@@ -64,7 +64,7 @@ final class YcsbRows {
 
   void run() throws Exception {
     if (!isEmpty()) {
-      Rounds.heading(TERMS.formatted(RUN_SECONDS));
+      Rounds.heading(TERMS);
     }
     for (Group group : groups) {
       Path directory = Processes.newDirectory();
@@ -118,7 +118,7 @@ final class YcsbRows {
       BareRocksdb.EQUAL_SETTINGS.forEach(
           (key, text) -> words.addAll(List.of("-p", "rumbench." + key.replace("*", "leveled") + "=" + text)));
     }
-    return words;
+    return List.copyOf(words);
   }
 
   private static long sum(Pattern pattern, String output) {
