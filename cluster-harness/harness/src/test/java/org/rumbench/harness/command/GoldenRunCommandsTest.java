@@ -94,6 +94,18 @@ class GoldenRunCommandsTest {
         .isNotEmpty().allMatch(cell -> Metric.ENGINE_WRITE.of(cell).isPresent());
   }
 
+  /// The quickstart also has the facts of its plan, and histogram logs without tags.
+  @ParameterizedTest
+  @Tag("deep")
+  @CsvSource({"simulation, Simulated on busy cloud disks", "suite, Older peaks are those of all nodes together"})
+  void aRunOfRelease12Opens(String name, String shown, @TempDir Path directory) throws IOException {
+    Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-" + name + "-v1.zip"), directory);
+
+    assertSucceeds("verify", run);
+    assertSucceeds("report", run);
+    assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains(shown);
+  }
+
   @Test
   @Tag("deep")
   void aRunKeepsTheMethodsOfItsCells(@TempDir Path directory) throws IOException {
