@@ -2,6 +2,7 @@ package org.rumbench.harness.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.rumbench.harness.command.AdviseOutput.column;
 import static org.rumbench.harness.command.AdviseOutput.output;
 
 import java.io.IOException;
@@ -368,11 +369,6 @@ class AdviseCommandTest {
   }
 
   /// A number in the first row of that design.
-  private static double column(String text, String design, int index) {
-    String row = text.lines().filter(line -> line.matches(design + " +[0-9].*")).findFirst().orElseThrow();
-    return Double.parseDouble(row.split(" +", -1)[1 + index].replace(",", ""));
-  }
-
   @Test
   void ranksOnlyClearDifferences() {
     String trees = "advise --plan --value-bytes 1000 --data 1TB --memory 64GiB --set engines=leveled,size-tiered";

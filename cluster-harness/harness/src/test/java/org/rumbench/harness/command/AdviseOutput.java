@@ -14,6 +14,12 @@ final class AdviseOutput {
     return wrapped(status, line).replace("\n  ", " ");
   }
 
+  /// A number in a design's row of the forecast; the first has the index 0.
+  static double column(String text, String design, int index) {
+    String row = text.lines().filter(line -> line.matches(design + " +[0-9].*")).findFirst().orElseThrow();
+    return Double.parseDouble(row.split(" +", -1)[1 + index].replace(",", ""));
+  }
+
   static String wrapped(int status, String line) {
     StringWriter text = new StringWriter();
     assertThat(RumbenchCommand.execute(new PrintWriter(text, true), line.split(" ", -1))).as("%s: %s", line, text)

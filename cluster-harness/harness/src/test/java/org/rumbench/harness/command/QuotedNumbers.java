@@ -26,6 +26,7 @@ import org.rumbench.study.frontier.MeasuredCurve;
 /// - `basho KEYS RULES COLUMN` is a number of the [BashoTable], and may be either side of a ratio.
 /// - `basho-version` is the version of Bitcask in that table.
 /// - `row POINT METRIC` is a table cell for each of the four main designs; `rough` has two digits, not three.
+/// - `forecast SIZE COLUMN` is the same from `advise`, for updates of that many GB. The column is `write` or `space`.
 /// - `least METRIC DESIGN` and `most METRIC DESIGN` span the points without a rate limit, with two digits.
 /// - `ratios PATTERN` spans the median ratios of the [InterfaceRatios] with such names.
 /// - `jmh BENCHMARK` is a table cell for each of the four main designs: JMH's score and error, in µs.
@@ -45,7 +46,7 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
   private static final String JMH_CLASS = "EngineBenchmark.";
 
   static boolean isOneNumber(String source) {
-    return !source.matches("(row|rough|ratios|jmh|beside|data|machine|setup)( .*)?");
+    return !source.matches("(row|rough|forecast|ratios|jmh|beside|data|machine|setup)( .*)?");
   }
 
   String of(String source) {
@@ -53,6 +54,7 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     return switch (words[0]) {
       case "row" -> row(words[1], quoted.metric(words[2]), 3);
       case "rough" -> row(words[1], quoted.metric(words[2]), 2);
+      case "forecast" -> forecast(Integer.parseInt(words[1]), words[2]);
       case "least" -> rounded(unlimited(quoted.metric(words[1]), words[2]).getMin(), 2);
       case "most" -> rounded(unlimited(quoted.metric(words[1]), words[2]).getMax(), 2);
       case "basho-version" -> BashoTable.version();
@@ -91,6 +93,14 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     return quoted.summaries().stream()
         .filter(each -> each.design().equals(design) && !each.sweep().containsValue("limited"))
         .mapToDouble(each -> median(metric, each)).summaryStatistics();
+  }
+
+  /// With the records, the memtables and the share of memory of `production-size`.
+  private static String forecast(int gigabytes, String column) {
+    String advice = AdviseOutput.output(0, "advise --plan --value-bytes 1000 --reads 0 --data " + gigabytes
+        + "GB --memory " + gigabytes / 5 + "GB --set engine.*.memtableBytes=64m");
+    int index = List.of("write", "reads", "space").indexOf(column);
+    return cells(DESIGNS.stream().map(design -> rounded(AdviseOutput.column(advice, design, index), 3)));
   }
 
   private static String jmh(String benchmark, String design) {
