@@ -40,14 +40,13 @@ public class ReferenceSections {
     part.paragraph(CASSANDRA);
     part.paragraph("These come with the optional module `cluster-harness/cassandra`, for `target=cassandra`.");
     part.settingsTable(Objects.requireNonNull(SettingsCommand.groups(List.of()).get("cassandra")));
-    part.check("\n" + CASSANDRA + "\n", "");
+    part.check("\n" + CASSANDRA + "\n", "\n## Experiment files\n");
   }
 
-  /// Compares the page from `start` up to `end`, or to its last line if that is empty; `-Drewrite` replaces that part.
+  /// Compares the page from `start` up to `end`; `-Drewrite` replaces that part.
   void check(String start, String end) throws IOException {
     String text = Files.readString(PAGE);
-    String expected = text.substring(0, text.indexOf(start)) + page
-        + (end.isEmpty() ? "" : text.substring(text.indexOf(end)));
+    String expected = text.substring(0, text.indexOf(start)) + page + text.substring(text.indexOf(end));
     if (System.getProperty("rewrite") != null) {
       Files.writeString(PAGE, expected);
     }

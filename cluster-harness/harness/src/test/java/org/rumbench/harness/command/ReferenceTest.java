@@ -21,11 +21,12 @@ class ReferenceTest extends ReferenceSections {
   private static final String HEAD = """
       # Reference
 
-      <!-- Generated. Do not edit: run ReferenceTest with -Drewrite. -->
+      <!-- Generated, except for the last three sections: run ReferenceTest with -Drewrite. -->
 
       [Commands](#commands) · [Exit codes](#exit-codes) · [Experiments](#experiments) · [Settings](#settings) ·
       [Engine options](#engine-options) · [Metrics](#metrics) · [External engines](#external-engines) ·
-      [Cassandra](#cassandra)
+      [Cassandra](#cassandra) · [Experiment files](#experiment-files) · [Files of a run](#files-of-a-run) ·
+      [Columns of a trace](#columns-of-a-trace)
       """;
 
   @Test
