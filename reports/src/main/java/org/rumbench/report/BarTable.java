@@ -49,7 +49,7 @@ record BarTable(View view, ValueTable table) {
     boolean hasRatios = table.ranked().map(Value::placing)
         .anyMatch(each -> each.hasRatio() && each.kind() != Placing.Kind.NO_DIFFERENCE);
     String ratios = table.isOfBaselines() ? "Ratios are to the baseline." : "2× means twice as bad as the best.";
-    String whiskers = whiskers() + (hasRatioWhisker ? ". Those of a timing belong to its ratio." : ".");
+    String whiskers = whiskers() + (hasRatioWhisker ? ". For a timing, they show how certain its ratio is." : ".");
     return Stream.of(
             table.leadingNote(TableFigure.MARK),
             hasRatios ? ratios : "",

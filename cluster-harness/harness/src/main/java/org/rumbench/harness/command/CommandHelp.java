@@ -18,7 +18,7 @@ final class CommandHelp {
   record Group(String title, List<String> examples) {}
 
   static final List<Group> GROUPS = List.of(
-      new Group("Start here", List.of("run tour", "cluster --nodes 3 --engine leveled",
+      new Group("Start here", List.of("run quickstart", "cluster --nodes 3 --engine leveled",
           "advise --value-bytes 200 --reads 80% --data 500GB --memory 64GiB --plan")),
       new Group("See what there is", List.of("experiments", "engines --options", "settings engine.leveled cache", "metrics")),
       new Group("Read and compare results", List.of("results show RUN", "report RUN --figures DIR", "compare BASE CANDIDATE",

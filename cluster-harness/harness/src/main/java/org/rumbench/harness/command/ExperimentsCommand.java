@@ -57,7 +57,8 @@ final class ExperimentsCommand implements Runnable {
       out.println("./rumbench experiments --all lists " + (known.size() - rows.size()) + " more.");
     }
     if (rows.stream().anyMatch(row -> row.duration().equals(UNAVAILABLE))) {
-      out.println(UNAVAILABLE + ": invalid, or needs a trace or optional component; ./rumbench run NAME --plan says why.");
+      out.println(UNAVAILABLE + " means that an experiment needs a trace or an optional component, or has an error.");
+      out.println("./rumbench run NAME --plan says which.");
     }
   }
 
@@ -70,7 +71,7 @@ final class ExperimentsCommand implements Runnable {
     StoredDurations durations = new StoredDurations(directory);
     return ExperimentFile.known(directory).stream().flatMap(name -> row(name, directory, isAll, durations).stream())
         .sorted(Comparator.comparing((Row row) -> !row.group().equals(START)).thenComparing(Row::group)
-            .thenComparing(row -> !row.name().equals("tour")))
+            .thenComparing(row -> !row.name().equals("quickstart")))
         .toList();
   }
 

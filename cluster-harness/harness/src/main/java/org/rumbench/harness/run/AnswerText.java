@@ -38,15 +38,7 @@ final class AnswerText {
   /// One line for each design, without intervals.
   static String brief(ValueTable table) {
     String text = byPoint(table, true);
-    return withCaption(text, String.join(" ", briefCaption(table, text)));
-  }
-
-  /// The same for a second table, without the legend that the first has.
-  static String briefAfter(ValueTable first, ValueTable table) {
-    String text = byPoint(table, true);
-    List<String> caption = new ArrayList<>(briefCaption(table, text));
-    caption.removeAll(briefCaption(first, byPoint(first, true)));
-    return withCaption(text, String.join(" ", caption));
+    return withCaption(text, briefCaption(table, text));
   }
 
   /// Brackets mark the leading values. The title of a group has a line of its own, and widens no column.
@@ -65,7 +57,7 @@ final class AnswerText {
     return String.join("\n", text) + "\n";
   }
 
-  private static List<String> briefCaption(ValueTable table, String text) {
+  private static String briefCaption(ValueTable table, String text) {
     List<String> sentences = new ArrayList<>();
     if (table.ranked().map(value -> value.placing().kind())
         .anyMatch(kind -> kind == Placing.Kind.WORSE || kind == Placing.Kind.BETTER)) {
@@ -75,7 +67,7 @@ final class AnswerText {
     sentences.add(table.ranked().anyMatch(value -> value.estimate().count() > 1) ? "Values are medians." : "");
     sentences.add(table.remarks());
     sentences.add(table.rows().stream().anyMatch(row -> row.name().contains(BINDING)) ? Headlines.BINDING : "");
-    return sentences.stream().filter(each -> !each.isEmpty()).toList();
+    return sentences.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
   }
 
   private static String withCaption(String text, String caption) {

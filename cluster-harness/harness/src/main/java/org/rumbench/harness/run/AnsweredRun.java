@@ -23,4 +23,9 @@ public record AnsweredRun(
     RunAnswer answer = WhatIf.answer(completed.record(), studies);
     return new AnsweredRun(stored, completed, studies, answer, TailSimulation.of(stored));
   }
+
+  /// The answer that the terminal shows without `--details`. That of a quickstart draws on both of its parts.
+  public RunAnswer briefAnswer() {
+    return simulation.filter(TailSimulation::hasTable).map(each -> QuickstartTable.answer(this, each)).orElse(answer);
+  }
 }

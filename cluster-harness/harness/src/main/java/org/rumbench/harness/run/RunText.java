@@ -61,7 +61,7 @@ public final class RunText {
     parts.add(DetailText.render(record));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> parts.add(study(study, answer)));
     parts.add(CheckTable.render(record));
-    return withSimulation(answered, paragraphs(parts), AnswerText::full);
+    return withSimulation(answered, paragraphs(parts));
   }
 
   /// The answer, the findings of the leading studies, and the goals and checks.
@@ -77,7 +77,7 @@ public final class RunText {
   private static String brief(AnsweredRun answered, boolean isSummary) {
     StoredRun run = answered.completed();
     List<StudyView> studies = answered.studies();
-    RunAnswer answer = answered.answer();
+    RunAnswer answer = answered.briefAnswer();
     List<String> parts = new ArrayList<>(answer(run.record(), answer, true));
     if (!isSummary) {
       parts.add(wrapEach(Stream.of(Warning.line(answer.warnings()))));
@@ -101,11 +101,13 @@ public final class RunText {
     }
     parts.add(GoalTable.render(run.record()));
     parts.add(CheckTable.render(run.record()));
-    return withSimulation(answered, paragraphs(parts), table -> AnswerText.briefAfter(answer.table(), table));
+    return answered.simulation().filter(TailSimulation::hasTable)
+        .map(simulation -> headed(answered, QuickstartTable.heading(simulation), paragraphs(parts)))
+        .orElseGet(() -> withSimulation(answered, paragraphs(parts)));
   }
 
-  /// Adds the simulated answer of a quickstart to the `measured` one.
-  private static String withSimulation(AnsweredRun run, String measured, Function<ValueTable, String> table) {
+  /// Adds the simulated answer of a quickstart to the `measured` one, or says why there is none.
+  private static String withSimulation(AnsweredRun run, String measured) {
     TailSimulation simulation = run.simulation().orElse(null);
     if (simulation == null) {
       return measured;
@@ -114,10 +116,14 @@ public final class RunText {
     if (!simulation.hasTable()) {
       return paragraphs(List.of(measured, sentences));
     }
-    // That a run is unfinished comes before any heading.
-    String heading = Unfinished.of(run.stored().record()).isEmpty() ? underlined(TailSimulation.MEASURED) : "";
-    return paragraphs(List.of(heading + measured, underlined(simulation.heading()) + sentences,
-        table.apply(simulation.table()), wrapEach(Stream.of(Warning.line(simulation.warnings())))));
+    return paragraphs(List.of(headed(run, TailSimulation.MEASURED, measured),
+        underlined(simulation.heading()) + sentences, AnswerText.full(simulation.table()),
+        wrapEach(Stream.of(Warning.line(simulation.warnings())))));
+  }
+
+  /// That a run is unfinished comes before any heading.
+  private static String headed(AnsweredRun run, String heading, String text) {
+    return Unfinished.of(run.stored().record()).isEmpty() ? underlined(heading) + text : text;
   }
 
   private static String underlined(String heading) {
@@ -253,9 +259,14 @@ public final class RunText {
     return wrap(paragraph, COLUMNS);
   }
 
+  /// Words that [#wrap] keeps on one line.
+  static String unbroken(String words) {
+    return words.replace(' ', GLUE);
+  }
+
   /// Commands and the options of a remedy stay on one line, so that they can be pasted.
   static String wrap(String paragraph, int width) {
-    return PASTED.matcher(paragraph).replaceAll(found -> Matcher.quoteReplacement(found.group().replace(' ', GLUE)))
+    return PASTED.matcher(paragraph).replaceAll(found -> Matcher.quoteReplacement(unbroken(found.group())))
         .replaceAll("(.{1," + width + "}|\\S+)(?:\\s+|$)", "$1\n").replace(GLUE, ' ');
   }
 }

@@ -76,7 +76,7 @@ class ListingsTest {
         designs: [leveled, bitcask]
         settings: {target: engine, floor: false, run.seconds: 3600}
         """);
-    assertThat(execute(0, "experiments")).contains("--plan says why").startsWith("""
+    assertThat(execute(0, "experiments")).contains("--plan says which").startsWith("""
         Other:
           absent     n/a  Installed?
           broken     n/a
@@ -88,7 +88,8 @@ class ListingsTest {
   void helpBeginsWithWhereToStartAndEveryCommandHasAnExampleThatParses() {
     List<String> examples = CommandHelp.GROUPS.stream().flatMap(group -> group.examples().stream()).toList();
 
-    assertThat(execute(0, "help")).containsSubsequence("Start here:", "./rumbench run tour", "Read and compare results:");
+    assertThat(execute(0, "help"))
+        .containsSubsequence("Start here:", "./rumbench run quickstart", "Read and compare results:");
     assertThat(examples.stream().map(CommandHelp::nameOf))
         .containsExactlyInAnyOrderElementsOf(RumbenchCommand.commandLine().getSubcommands().keySet());
     for (String example : examples) {

@@ -72,11 +72,12 @@ class QuickstartTailsTest {
   }
 
   @Test
-  void bothAnswersHaveAHeadingAndEveryCommandKnowsWhichRunItReads() throws IOException {
+  void bothPartsAnswerAndEveryCommandKnowsWhichRunItReads() throws IOException {
     String told = output(0, "run quickstart --set workload.seed=7 --out " + run());
 
     assertHasBothAnswers(told);
-    assertThat(told).contains("1 kB records", "per node, 1,300 op/s").containsOnlyOnce("\nresults ");
+    assertThat(told).contains("1 kB records").containsIgnoringWhitespaces("at 1,300 op/s")
+        .containsOnlyOnce("\nresults ");
     assertThat(RunStore.load(run()).record().cells()).hasSize(2).noneMatch(Cell::isSimulated);
     assertThat(RunStore.load(simulation()).record().provenance().configuration()).containsEntry("workload.seed", "7");
     assertThat(output(0, "verify " + run())).containsSubsequence("sound: ", "sound: ", "its simulation");
@@ -87,7 +88,8 @@ class QuickstartTailsTest {
       Path archive = home.resolve("run.zip");
       output(0, "results pack " + run() + " " + archive + option);
       assertThat(output(0, "verify " + archive)).contains("sound: " + archive + ", its simulation");
-      assertThat(output(0, "results show " + archive)).containsSubsequence(TailSimulation.MEASURED, SIMULATED);
+      assertThat(output(0, "results show " + archive + " --details"))
+          .containsSubsequence(TailSimulation.MEASURED, SIMULATED);
     }
     RunArchive.packTopLevel(run(), home.resolve("public.zip"));
     assertThat(output(0, "verify " + home.resolve("public.zip"))).contains("its simulation");
@@ -186,11 +188,12 @@ class QuickstartTailsTest {
     Files.writeString(experiments.resolve("quickstart.yaml"), withFault(QUICKSTART, "CALLBACK_AFTER_KILL"));
     Files.writeString(experiments.resolve("quickstart-tails.yaml"), withFault(TAILS, "CALLBACK_AFTER_KILL"));
 
-    assertThat(output(0, command + home.resolve("sound"))).containsPattern("(?s)" + SIMULATED + ".*\nfaulty +[0-9]");
+    assertThat(output(0, command + home.resolve("sound"))).containsPattern("(?s) modelled\n.*\nfaulty +[0-9]")
+        .doesNotContain("failed", "not simulated");
 
     Files.writeString(experiments.resolve("quickstart-tails.yaml"), withFault(TAILS, "STOPS"));
     assertThat(output(0, command + run()))
-        .containsSubsequence(TailSimulation.MEASURED, "\nfaulty ", SIMULATED, "1 of 2 cells finished, and 1 failed")
+        .containsSubsequence("1 of 2 cells finished, and 1 failed", " modelled\n", "\nfaulty ", " failed\n")
         .contains("The first failed cell is faulty_r1").doesNotContain("Unfinished: ", "--resume");
   }
 
@@ -199,10 +202,11 @@ class QuickstartTailsTest {
   }
 
   private void assertHasBothAnswers(String told) throws IOException {
-    for (String text : new String[] {told, Files.readString(run().resolve(RunStore.REPORT_FILE))}) {
-      assertThat(text).containsSubsequence(TailSimulation.MEASURED, "amplification", SIMULATED, "read p99", "bitcask")
-          .contains("Compaction has no rate limit here").doesNotContain("nfinished", TailSimulation.NO_RESULT);
-    }
+    assertThat(told).containsSubsequence("amplification", "read p99", "\nbitcask  ").containsOnlyOnce("\nbitcask  ")
+        .containsIgnoringWhitespaces("so these are modelled").doesNotContain("nfinished", TailSimulation.NO_RESULT);
+    assertThat(run().resolve(RunStore.REPORT_FILE)).content()
+        .containsSubsequence(TailSimulation.MEASURED, "amplification", SIMULATED, "read p99", "bitcask")
+        .contains("Compaction has no rate limit here").doesNotContain("nfinished", TailSimulation.NO_RESULT);
   }
 
   private Path run() {

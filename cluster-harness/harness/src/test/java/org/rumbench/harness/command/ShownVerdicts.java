@@ -61,16 +61,19 @@ final class ShownVerdicts {
           .as("bold in the page of %s", id).containsExactlyElementsOf(numbers(marks, BOLD));
     }
 
-    List<Shown> ranked = table.ranked().map(value -> new Shown(Units.number(value.median()), value.verdict())).toList();
-    assertTerminalHas("details of " + id, RunText.render(run), ranked, all);
+    assertTerminalHas("details of " + id, RunText.render(run), ranked(table), all);
     String screen = RunText.firstScreen(run);
     if (table.hasDesignsAcross()) {
       assertThat(marks(screen, "  \\S.*  .*", "  +"))
           .as("first screen of %s", id).startsWith(marks.subList(0, values.size()).toArray(Shown[]::new));
     } else {
-      assertTerminalHas("first screen of " + id, screen, ranked, all);
+      assertTerminalHas("first screen of " + id, screen, ranked(run.briefAnswer().table()), all);
     }
     return (int) all.stream().filter(each -> !each.verdict.isEmpty()).count();
+  }
+
+  private static List<Shown> ranked(ValueTable table) {
+    return table.ranked().map(value -> new Shown(Units.number(value.median()), value.verdict())).toList();
   }
 
   /// The report's section on pairs shows these.

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.answer.TailSimulation;
+import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -17,27 +19,51 @@ class FirstScreenTextTest {
   private static final int CLOSING_LINES = 8;
 
   @Test
-  void theQuickstartHasALinePerDesignAndTheDetailsHaveTheRest(@TempDir Path root) throws IOException {
-    StoredRun run = published("quickstart", root);
+  void theQuickstartEndsWithOneTableWhoseTailsAreModelled(@TempDir Path root) throws IOException {
+    AnsweredRun run = AnsweredRun.of(published("quickstart", root));
 
-    String screen = RunText.firstScreen(AnsweredRun.of(run));
+    String screen = RunText.firstScreen(run);
 
-    assertThat(screen.split("\n\n(?=Simulated on )", -1)).hasSize(2).allSatisfy(part -> assertThat(part.lines())
-        .hasSizeLessThanOrEqualTo(30 - CLOSING_LINES).allMatch(line -> line.length() <= 100));
-    assertThat(screen).containsSubsequence("file reads", "throughput", "update p99", "read p99")
-        .containsPattern("\nleveled .*\nsize-tiered .*\nbitcask .*\nwisckey .*\nno-op engine ")
-        .containsIgnoringWhitespaces("Compaction has no rate limit here")
-        .contains("20 MB").doesNotContain(" / ", "MiB", "cell", "point")
-        .doesNotContain("harness", "memory per", "x to ", "add --", "Not comparable");
-    assertThat(RunText.render(AnsweredRun.of(run)))
-        .contains("+/-", "bitcask / leveled", "Data: 20 MB", "The harness takes");
+    assertIsOneShortTable(screen);
+    assertThat(screen).containsPattern("throughput +modelled +modelled\n.* op/s +read p99 +read p99.9\n")
+        .contains("20 MB", "Lowest modelled read p99: ").doesNotContain("update p99", "no-op", "too short", "CPU");
+    for (ValueTable.Row row : run.simulation().orElseThrow().table().rows()) {
+      assertThat(screen.lines().filter(line -> line.matches(row.design() + "  .*"))).singleElement().asString()
+          .containsSubsequence(row.fields().stream().map(ValueTable.Field::numbers).toList());
+    }
+    assertThat(RunText.render(run)).contains("+/-", "bitcask / leveled", "Data: 20 MB", "The harness takes")
+        .containsSubsequence(TailSimulation.MEASURED, "update p99", "\nno-op engine ", "Simulated on");
+  }
+
+  /// The published simulation stands for a measurement whose tails can be ranked.
+  @Test
+  void tailsThatCanBeRankedStayInTheTable(@TempDir Path root) throws IOException {
+    StoredRun quickstart = published("quickstart", root);
+    AnsweredRun ranked = AnsweredRun.of(quickstart.simulation().orElseThrow());
+
+    String screen = RunText.firstScreen(new AnsweredRun(
+        ranked.stored(), ranked.completed(), ranked.studies(), ranked.answer(), TailSimulation.of(quickstart)));
+
+    assertIsOneShortTable(screen);
+    assertThat(screen).containsPattern("\n +read p99 +read p99.9\n")
+        .containsIgnoringWhitespaces("Times are measured, the tails at 5,").doesNotContain("cannot be ranked");
+  }
+
+  private static void assertIsOneShortTable(String screen) {
+    assertThat(screen.lines()).hasSizeLessThanOrEqualTo(30 - CLOSING_LINES).allMatch(line -> line.length() <= 100);
+    assertThat(screen).containsOnlyOnce("\nleveled  ").doesNotContain("MiB", "cell", "point", "harness", "add --");
+    String sentences = screen.substring(screen.indexOf("-\n") + 2, screen.indexOf("\n\n"));
+    assertThat(sentences.split("(?<=\\.)\\s", -1)).hasSizeBetween(1, 4);
+    String note = screen.split("\nwisckey  .*\n", 2)[1].split("\n\n", 2)[0];
+    assertThat(note.strip().split("\\s+", -1)).hasSizeBetween(10, 50);
   }
 
   @Test
-  void theSummaryAddsTheAmplificationTableAndTheCausesOfWarnings(@TempDir Path root) throws IOException {
-    assertThat(RunText.summary(AnsweredRun.of(published("quickstart", root))))
-        .containsSubsequence("\nno-op engine ", "write amp ", "too short to judge", "CPU contention:", "Simulated on")
-        .doesNotContain("+/-", "bitcask / leveled", "Throughput and latency", "Why was it slow?");
+  void theSummaryAddsTheAmplificationTable(@TempDir Path root) throws IOException {
+    AnsweredRun run = AnsweredRun.of(published("quickstart", root));
+
+    assertThat(RunText.summary(run)).containsSubsequence(" modelled\n", "write amp ")
+        .doesNotContain("+/-", "bitcask / leveled", "Throughput and latency", "Why was it slow?", "CPU contention:");
   }
 
   @Test

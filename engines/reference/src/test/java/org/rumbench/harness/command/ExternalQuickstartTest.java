@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.run.AnsweredRun;
 import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.harness.run.RunText;
 import org.rumbench.result.RunStore;
 
 /// The simulation of the quickstart names an external design, and leaves it out.
@@ -45,6 +47,8 @@ class ExternalQuickstartTest {
 
     assertThat(told.toString(UTF_8)).contains("notice: the simulation leaves out rocksdb-leveled")
         .containsIgnoringWhitespaces("Left out, since an external engine cannot be simulated: rocksdb-leveled.");
+    assertThat(RunText.firstScreen(AnsweredRun.of(RunStore.load(out))))
+        .containsPattern("\nrocksdb-leveled  .*not simulated\n");
     assertThat(RunStore.load(out.resolve(RunStore.SIMULATION_DIRECTORY)).record().experiment().designs())
         .containsExactly("leveled");
   }

@@ -17,6 +17,7 @@ import org.rumbench.analysis.warning.Warning;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.Workload;
 
 /// The second answer of a quickstart: the read tails of its designs, from the simulated run in its directory.
 ///
@@ -71,9 +72,8 @@ public record TailSimulation(
     unfinished.ifPresent(each -> sentences.add(each.sentenceOn("The simulation of the tails")));
     unfinished.flatMap(Unfinished::firstFailure)
         .ifPresent(each -> sentences.add("The first failed cell is " + each + "."));
-    Optional<Cell> complete = simulated.cells().stream().filter(Cell::isComplete).findFirst();
     Rivals rivals = new Rivals(simulated, Rivals.Kind.DESIGNS);
-    if (complete.isEmpty()) {
+    if (simulated.cells().stream().noneMatch(Cell::isComplete)) {
       return new TailSimulation(state, "", sentences, ValueTable.empty(rivals), List.of());
     }
     List<String> leftOut = new ArrayList<>(measured.experiment().designs());
@@ -84,19 +84,27 @@ public record TailSimulation(
     ValueTable tails = DesignTable.of(rivals, METRICS);
     sentences.addAll(new FindingText(simulated).sentences(Findings.of(simulated, rivals, METRICS, tails)));
     RunWarnings warnings = new RunWarnings(simulated, METRICS);
-    return new TailSimulation(state, heading(simulated, complete.get()), sentences, tails.withNotes(notes),
+    return new TailSimulation(state, heading(simulated), sentences, tails.withNotes(notes),
         Stream.of(warnings.ofMarks().stream(), warnings.ofVerdicts(tails.undecidedPairs()), warnings.ofShortPhases())
             .flatMap(each -> each).distinct().toList());
   }
 
-  /// Every node holds every record.
-  private static String heading(RunRecord run, Cell cell) {
-    Map<String, String> settings = run.provenance().configuration();
-    double recordBytes = cell.workload().keyBytes() + cell.workload().valueBytes();
-    return String.format(Locale.ROOT, "Simulated on busy cloud disks: %s replicas, %s records, %s per node, %,.0f op/s",
-        settings.get("cluster.replicas"), Units.dataSize(cell.workload().valueBytes()),
-        Units.dataSize(recordBytes * cell.workload().records()),
-        Double.parseDouble(settings.getOrDefault("run.rate", "0")));
+  private static String heading(RunRecord run) {
+    return "Simulated on busy cloud disks: " + setup(run) + ", " + rate(run);
+  }
+
+  /// The offered rate of a simulation, with its unit.
+  public static String rate(RunRecord run) {
+    double rate = Double.parseDouble(run.provenance().configuration().getOrDefault("run.rate", "0"));
+    return String.format(Locale.ROOT, "%,.0f op/s", rate);
+  }
+
+  /// The replicas and the data of a simulation with a complete cell. Every node holds every record.
+  public static String setup(RunRecord run) {
+    Workload workload = run.cells().stream().filter(Cell::isComplete).findFirst().orElseThrow().workload();
+    double recordBytes = workload.keyBytes() + workload.valueBytes();
+    return "%s replicas, %s records, %s per node".formatted(run.provenance().configuration().get("cluster.replicas"),
+        Units.dataSize(workload.valueBytes()), Units.dataSize(recordBytes * workload.records()));
   }
 
   /// Whether some design has a result.

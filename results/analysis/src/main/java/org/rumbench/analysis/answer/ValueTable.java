@@ -147,7 +147,8 @@ public record ValueTable(
     return new ValueTable(rivals, List.of(), Orientation.METRICS_ACROSS, List.of(), List.of(), List.of(), "");
   }
 
-  ValueTable withNotes(List<String> others) {
+  /// This table with other notes.
+  public ValueTable withNotes(List<String> others) {
     return new ValueTable(rivals, metrics, orientation, columns, rows, others, labelTitle);
   }
 

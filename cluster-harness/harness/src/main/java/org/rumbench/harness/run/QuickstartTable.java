@@ -1,0 +1,104 @@
+package org.rumbench.harness.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.answer.TailSimulation;
+import org.rumbench.analysis.answer.Value;
+import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.answer.ValueTable.Column;
+import org.rumbench.analysis.answer.ValueTable.Field;
+import org.rumbench.analysis.answer.ValueTable.Row;
+import org.rumbench.analysis.metric.ClusterCosts;
+import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.OfferedRate;
+import org.rumbench.analysis.verdict.PairVerdict;
+import org.rumbench.analysis.warning.CpuContention;
+import org.rumbench.analysis.whatif.WhatIf;
+import org.rumbench.result.RunRecord;
+
+/// Joins the two parts of a quickstart into the one table that ends it in the terminal. That table has the measured
+/// tails if they can be ranked, and otherwise the simulated ones.
+final class QuickstartTable {
+  private static final Field NOT_SIMULATED = new Field(List.of(), "not simulated");
+
+  private QuickstartTable() {}
+
+  /// The simulation must have a table.
+  static RunAnswer answer(AnsweredRun run, TailSimulation simulation) {
+    RunRecord record = run.completed().record();
+    return ranksTails(record, run.answer().table())
+        ? withMeasuredTails(run.answer())
+        : withSimulatedTails(WhatIf.answer(withoutTails(record, run.answer().table()), run.studies()), simulation);
+  }
+
+  /// The conditions that both parts share. A quickstart with another workload has no simulation.
+  static String heading(TailSimulation simulation) {
+    return "YCSB A (half reads, half overwrites): " + TailSimulation.setup(simulation.table().rivals().run());
+  }
+
+  /// A tail that is mostly a wait for a CPU does not belong to its design, however clear the difference is.
+  private static boolean ranksTails(RunRecord record, ValueTable table) {
+    return CpuContention.sentences(record, table.metrics()).isEmpty()
+        && table.ranked().filter(value -> value.metric().isLatency())
+            .flatMap(value -> Stream.ofNullable(value.placing().toBest())).anyMatch(PairVerdict::isDecided);
+  }
+
+  /// Its answer has neither the no-op engine nor a warning that affects only the tails.
+  private static RunRecord withoutTails(RunRecord record, ValueTable table) {
+    List<String> keys = table.metrics().stream().filter(metric -> !metric.isLatency()).map(Metric::key).toList();
+    return new RunRecord(record.schemaVersion(), record.id(), record.provenance(),
+        record.experiment().withFigures(keys), record.floor(), record.cells(), record.digest());
+  }
+
+  private static RunAnswer withMeasuredTails(RunAnswer measured) {
+    ValueTable table = measured.table();
+    boolean hasFloor = table.rows().stream().anyMatch(row -> row.design().equals(ValueTable.FLOOR));
+    List<String> notes = notes(table,
+        "Times are measured, the tails" + OfferedRate.suffix(table.rivals().summaries(), Metric.READ_P99) + ".",
+        hasFloor ? "The no-op engine stores nothing." : "",
+        "The report adds modelled tails for cloud disks.");
+    return new RunAnswer(measured.findings(), measured.sentences(), measured.details(), table.withNotes(notes),
+        measured.warnings(), measured.metrics(), null, null);
+  }
+
+  private static RunAnswer withSimulatedTails(RunAnswer measured, TailSimulation simulation) {
+    ValueTable counts = measured.table();
+    ValueTable tails = simulation.table();
+    List<Column> headings = tails.columns().stream()
+        .map(column -> new Column("modelled " + RunText.unbroken(column.name()), column.unit())).toList();
+    List<String> notes = notes(counts,
+        "Throughput is measured.",
+        "The measured tails cannot be ranked, so these are modelled, for cloud disks at "
+            + TailSimulation.rate(tails.rivals().run()) + ".",
+        "Other disks can change them severalfold.");
+    ValueTable table = new ValueTable(counts.rivals(), joined(counts.metrics(), tails.metrics()), counts.orientation(),
+        joined(counts.columns(), headings), counts.rows().stream().map(row -> withTails(row, tails)).toList(), notes,
+        "");
+    // The sentences of an unfinished simulation begin with what is missing from it.
+    List<String> ofTails = simulation.state() == TailSimulation.State.FINISHED
+        ? simulation.sentences().stream().limit(1).toList()
+        : simulation.sentences();
+    return new RunAnswer(measured.findings(), joined(measured.sentences(), ofTails), measured.details(), table,
+        joined(measured.warnings(), simulation.warnings()), measured.metrics(), null, null);
+  }
+
+  private static Row withTails(Row row, ValueTable tails) {
+    List<Field> fields = tails.rows().stream().filter(each -> each.design().equals(row.design())).findFirst()
+        .map(Row::fields).orElse(tails.columns().stream().map(_ -> NOT_SIMULATED).toList());
+    return new Row(row.group(), row.name(), row.design(), joined(row.fields(), fields), row.label());
+  }
+
+  private static List<String> notes(ValueTable table, String... onTimes) {
+    List<String> notes = new ArrayList<>();
+    notes.add(table.values().anyMatch(Value::isUncompared) ? "? means not compared." : "");
+    ClusterCosts.note(table.rivals().run(), table.metrics()).ifPresent(notes::add);
+    notes.addAll(List.of(onTimes));
+    return notes.stream().filter(note -> !note.isEmpty()).toList();
+  }
+
+  private static <T> List<T> joined(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}
