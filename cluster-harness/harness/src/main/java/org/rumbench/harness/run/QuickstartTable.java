@@ -13,14 +13,17 @@ import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.metric.ClusterCosts;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
+import org.rumbench.analysis.verdict.Obstacle;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.warning.CpuContention;
+import org.rumbench.analysis.warning.Warning;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.result.RunRecord;
 
 /// Joins the two parts of a quickstart into the one table that ends it in the terminal. That table has the measured
 /// tails if they can be ranked, and otherwise the simulated ones.
 final class QuickstartTable {
+  private static final int MOST_SENTENCES = 4;
   private static final Field NOT_SIMULATED = new Field(List.of(), "not simulated");
 
   private QuickstartTable() {}
@@ -59,8 +62,8 @@ final class QuickstartTable {
         "Times are measured, the tails" + OfferedRate.suffix(table.rivals().summaries(), Metric.READ_P99) + ".",
         hasFloor ? "The no-op engine stores nothing." : "",
         "The report adds modelled tails for cloud disks.");
-    return new RunAnswer(measured.findings(), measured.sentences(), measured.details(), table.withNotes(notes),
-        measured.warnings(), measured.metrics(), null, null);
+    return new RunAnswer(measured.findings(), sentences(measured, List.of(), measured.warnings()), measured.details(),
+        table.withNotes(notes), measured.warnings(), measured.metrics(), null, null);
   }
 
   private static RunAnswer withSimulatedTails(RunAnswer measured, TailSimulation simulation) {
@@ -80,8 +83,16 @@ final class QuickstartTable {
     List<String> ofTails = simulation.state() == TailSimulation.State.FINISHED
         ? simulation.sentences().stream().limit(1).toList()
         : simulation.sentences();
-    return new RunAnswer(measured.findings(), joined(measured.sentences(), ofTails), measured.details(), table,
-        joined(measured.warnings(), simulation.warnings()), measured.metrics(), null, null);
+    List<Warning> warnings = joined(measured.warnings(), simulation.warnings());
+    return new RunAnswer(measured.findings(), sentences(measured, ofTails, warnings), measured.details(), table,
+        warnings, measured.metrics(), null, null);
+  }
+
+  /// The last measured findings give way to warnings, because the table shows them too. The first always stays.
+  private static List<String> sentences(RunAnswer measured, List<String> ofTails, List<Warning> warnings) {
+    int ofWarnings = Warning.lines(warnings.stream().filter(each -> !each.isForDetails()).toList()).size();
+    int room = Math.max(1, MOST_SENTENCES - ofTails.size() - ofWarnings);
+    return joined(measured.sentences().stream().limit(room).toList(), ofTails);
   }
 
   private static Row withTails(Row row, ValueTable tails) {
@@ -92,10 +103,17 @@ final class QuickstartTable {
 
   private static List<String> notes(ValueTable table, String... onTimes) {
     List<String> notes = new ArrayList<>();
-    notes.add(table.values().anyMatch(Value::isUncompared) ? "? means not compared." : "");
+    if (table.values().anyMatch(Value::isUncompared)) {
+      notes.add(onlyLacksRepeats(table) ? "? needs more repeats." : "? means not compared.");
+    }
     ClusterCosts.note(table.rivals().run(), table.metrics()).ifPresent(notes::add);
     notes.addAll(List.of(onTimes));
     return notes.stream().filter(note -> !note.isEmpty()).toList();
+  }
+
+  private static boolean onlyLacksRepeats(ValueTable table) {
+    return table.values().filter(Value::isUncompared)
+        .allMatch(value -> value.verdicts().stream().anyMatch(pair -> pair.obstacle() == Obstacle.NEEDS_REPEATS));
   }
 
   private static <T> List<T> joined(List<T> first, List<T> second) {

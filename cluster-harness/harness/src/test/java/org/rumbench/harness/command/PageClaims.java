@@ -14,9 +14,6 @@ import org.rumbench.result.StoredRun;
 
 /// Holds a page against its part of `results/published/claims.txt`, whose head describes the format.
 final class PageClaims {
-  /// The table of workloads with its notes, which is compared with its export as a whole.
-  static final String EXPORTED_TABLE = "(?s)\\|  \\|  \\| leveled.*?Rumbench\\srun\\sycsb-suite\\.";
-
   private static final Pattern SOURCE = Pattern.compile("\\{(.+?)}");
   /// Its decimal point must not pass for the full stop of a quotation.
   private static final String NUMBER = "(\\d(?:[\\d,.]*\\d)?)(?![,.]?\\d)";
@@ -40,7 +37,7 @@ final class PageClaims {
         RankingClaim.parse(line).counterExamples(requireNonNull(run)).forEach(pair -> faults.add(line + ": " + pair));
       }
     }
-    DECIMAL.matcher(unquoted.replaceAll(EXPORTED_TABLE + "|```.*?```|`[^`]*`|Maven [\\d.]+", "")).results()
+    DECIMAL.matcher(unquoted.replaceAll("(?s)```.*?```|`[^`]*`|Maven [\\d.]+", "")).results()
         .forEach(found -> faults.add("a number without a source: " + found.group()));
   }
 

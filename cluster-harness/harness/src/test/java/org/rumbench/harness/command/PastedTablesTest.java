@@ -135,14 +135,16 @@ class PastedTablesTest {
   @Test
   void aPeakThatIsNotComparedIsFlaggedEverywhereWithItsReason() throws IOException {
     AnsweredRun run = load("quickstart");
-    assertThat(List.of(RunText.firstScreen(run), RunText.render(run), export(TableExport.MARKDOWN, run),
+    assertThat(RunText.firstScreen(run)).containsIgnoringWhitespaces("1.76?", "? needs more repeats.");
+    assertThat(List.of(RunText.render(run), export(TableExport.MARKDOWN, run),
         ReportPage.render(run.completed(), run.studies()))).allSatisfy(text -> assertThat(text.replace('\n', ' '))
-            .contains("1.79?", "Peaks with ? are not compared: it takes 5 repeats"));
+            .contains("1.76?", "Peaks with ? are not compared: it takes 5 repeats"));
   }
 
   @Test
   void theCardOfAMetricNamesItsWorkloadsOnceAndExplainsAMissingRow() throws IOException {
-    AnsweredRun run = load("ycsb-suite");
+    Path archive = Path.of("src/test/resources/golden/packed-suite-v1.zip");
+    AnsweredRun run = AnsweredRun.of(RunStore.load(RunArchive.unpack(archive, directory)));
     assertThat(ReportPage.figuresWithData(run.completed(), run.studies(), null).files().get("card-engine-write.txt"))
         .contains("Based on YCSB A, B, D, E and F.", "write amplification for YCSB C (no writes)")
         .doesNotContain("Only YCSB");

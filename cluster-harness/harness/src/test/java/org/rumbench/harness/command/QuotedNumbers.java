@@ -9,8 +9,13 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.answer.RunAnswer;
+import org.rumbench.analysis.answer.Value;
+import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.answer.ValueTable.Field;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.result.Cell;
@@ -18,6 +23,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
 import org.rumbench.study.frontier.MeasuredCurve;
 
 /// The numbers that a `{SOURCE}` of [PageClaims] stands for.
@@ -26,6 +32,7 @@ import org.rumbench.study.frontier.MeasuredCurve;
 /// - `basho KEYS RULES COLUMN` is a number of the [BashoTable], and may be either side of a ratio.
 /// - `basho-version` is the version of Bitcask in that table.
 /// - `row POINT METRIC` is a table cell for each of the four main designs; `rough` has two digits, not three.
+/// - `table METRIC LABEL` is the row of the run's answer whose point has that label, with its leading values in bold.
 /// - `forecast SIZE COLUMN` is the same from `advise`, for updates of that many GB. The column is `write` or `space`.
 /// - `least METRIC DESIGN` and `most METRIC DESIGN` span the points without a rate limit, with two digits.
 /// - `ratios PATTERN` spans the median ratios of the [InterfaceRatios] with such names.
@@ -46,7 +53,7 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
   private static final String JMH_CLASS = "EngineBenchmark.";
 
   static boolean isOneNumber(String source) {
-    return !source.matches("(row|rough|forecast|ratios|jmh|beside|data|machine|setup)( .*)?");
+    return !source.matches("(row|rough|table|forecast|ratios|jmh|beside|data|machine|setup)( .*)?");
   }
 
   String of(String source) {
@@ -54,6 +61,7 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     return switch (words[0]) {
       case "row" -> row(words[1], quoted.metric(words[2]), 3);
       case "rough" -> row(words[1], quoted.metric(words[2]), 2);
+      case "table" -> ofAnswer(words[1], source.split(" ", 3)[2]);
       case "forecast" -> forecast(Integer.parseInt(words[1]), words[2]);
       case "least" -> rounded(unlimited(quoted.metric(words[1]), words[2]).getMin(), 2);
       case "most" -> rounded(unlimited(quoted.metric(words[1]), words[2]).getMax(), 2);
@@ -154,13 +162,25 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     }));
   }
 
+  private String ofAnswer(String metricKey, String point) {
+    ValueTable table = RunAnswer.of(run(), Studies.views(quoted.stored())).table();
+    assertThat(table.columns()).extracting(ValueTable.Column::name).isEqualTo(DESIGNS);
+    List<Field> fields = table.rows().stream().map(ValueTable.Row::fields)
+        .filter(row -> row.getFirst().first().metric().key().equals(metricKey))
+        .filter(row -> row.getFirst().first().point().equals(point))
+        .findFirst().orElseThrow(() -> new AssertionError("the table has no " + metricKey + " at " + point));
+    fields.stream().flatMap(field -> field.values().stream()).filter(Value::hasWarning)
+        .forEach(value -> falseClaims.add(metricKey + " of " + value.design() + " has a warning"));
+    return cells(fields.stream().map(field -> field.text(UnaryOperator.identity(), value -> "**" + value + "**")));
+  }
+
   private String rate(String point) {
     List<Double> rates = run().experiment().designs().stream()
         .map(design -> quoted.summary(point, design).shown().phase("run").orElseThrow().targetOperationsPerSecond())
         .distinct()
         .toList();
     assertThat(rates).as("rates of %s at %s", run().id(), point).hasSize(1);
-    return rounded(rates.getFirst(), 3);
+    return rounded(rates.getFirst(), 4);
   }
 
   private String data() {

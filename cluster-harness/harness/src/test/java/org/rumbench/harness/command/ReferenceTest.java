@@ -21,11 +21,13 @@ class ReferenceTest extends ReferenceSections {
   private static final String HEAD = """
       # Reference
 
-      <!-- Generated, except for the last three sections: run ReferenceTest with -Drewrite. -->
+      <!-- Generated, except for the last five sections: run ReferenceTest with -Drewrite. -->
 
       [Commands](#commands) · [Exit codes](#exit-codes) · [Experiments](#experiments) · [Settings](#settings) ·
       [Engine options](#engine-options) · [Metrics](#metrics) · [External engines](#external-engines) ·
       [Cassandra](#cassandra) · [Experiment files](#experiment-files) · [Files of a run](#files-of-a-run) ·
+      [Sections of a report](#sections-of-a-report) ·
+      [Comparable metrics of Cassandra](#comparable-metrics-of-cassandra) ·
       [Columns of a trace](#columns-of-a-trace)
       """;
 

@@ -130,7 +130,7 @@ class WorkloadTableTest {
   void anyOtherAnswerHasAColumnPerMetric() throws IOException {
     assertThat(export(TableExport.MARKDOWN, load("../../results/published/quickstart.zip")))
         .contains("write amplification (per client byte) |", "\n| bitcask | ", "Rumbench run ")
-        .contains("space amplification, mean (peak) |", "| **1.31** (1.79?) |");
+        .contains("space amplification, mean (peak) |", "| **1.31** (1.76?) |");
     assertThat(export(TableExport.CSV, load("../../results/published/quickstart.zip")))
         .contains(",engine-space-mean,×,leveled,", ",engine-space-peak,×,leveled,");
   }

@@ -26,7 +26,8 @@ class FirstScreenTextTest {
 
     assertIsOneShortTable(screen);
     assertThat(screen).containsPattern("throughput +modelled +modelled\n.* op/s +read p99 +read p99.9\n")
-        .contains("20 MB", "Lowest modelled read p99: ").doesNotContain("update p99", "no-op", "too short", "CPU");
+        .contains("20 MB", "Lowest modelled read p99: ", "too short to judge throughput (for wisckey).")
+        .doesNotContain("update p99", "no-op", "latency", "CPU");
     for (ValueTable.Row row : run.simulation().orElseThrow().table().rows()) {
       assertThat(screen.lines().filter(line -> line.matches(row.design() + "  .*"))).singleElement().asString()
           .containsSubsequence(row.fields().stream().map(ValueTable.Field::numbers).toList());
@@ -53,9 +54,10 @@ class FirstScreenTextTest {
     assertThat(screen.lines()).hasSizeLessThanOrEqualTo(30 - CLOSING_LINES).allMatch(line -> line.length() <= 100);
     assertThat(screen).containsOnlyOnce("\nleveled  ").doesNotContain("MiB", "cell", "point", "harness", "add --");
     String sentences = screen.substring(screen.indexOf("-\n") + 2, screen.indexOf("\n\n"));
-    assertThat(sentences.split("(?<=\\.)\\s", -1)).hasSizeBetween(1, 4);
-    String note = screen.split("\nwisckey  .*\n", 2)[1].split("\n\n", 2)[0];
-    assertThat(note.strip().split("\\s+", -1)).hasSizeBetween(10, 50);
+    List<String> below = List.of(screen.split("\nwisckey  .*\n", 2)[1].split("\n\n", -1));
+    String warnings = String.join(" ", below.subList(1, below.size()));
+    assertThat((sentences + " " + warnings).strip().split("(?<=\\.)\\s", -1)).hasSizeBetween(1, 4);
+    assertThat(below.getFirst().strip().split("\\s+", -1)).hasSizeBetween(10, 50);
   }
 
   @Test

@@ -51,7 +51,7 @@ class TerminalTablesTest {
 
   @Test
   void theLegendSaysWhereThePeakCoversTheTimedPhases() throws IOException {
-    Path run = RunArchive.unpack(Path.of("../../results/published/quickstart.zip"), root);
+    Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-simulation-v1.zip"), root);
 
     assertThat(table(RunStore.load(run).record(), "Amplification").replace('\n', ' '))
         .contains("the peak covers all phases after loading;");

@@ -109,7 +109,7 @@ final class TableNotes {
           + "rate over the disk's utilisation.");
     }
     if (metrics.stream().anyMatch(Saturation::includes)) {
-      notes.add("Throughput is the load that fills the disk.");
+      notes.add("Throughput is the rate that keeps the disk busy.");
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
       notes.add(Footprint.CACHED);
