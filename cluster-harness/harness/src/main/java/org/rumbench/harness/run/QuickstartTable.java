@@ -69,16 +69,14 @@ final class QuickstartTable {
   private static RunAnswer withSimulatedTails(RunAnswer measured, TailSimulation simulation) {
     ValueTable counts = measured.table();
     ValueTable tails = simulation.table();
-    List<Column> headings = tails.columns().stream()
-        .map(column -> new Column("modelled " + RunText.unbroken(column.name()), column.unit())).toList();
+    List<Column> headings = joined(headings(counts, "measured"), headings(tails, "modelled"));
     List<String> notes = notes(counts,
-        "Throughput is measured.",
-        "The measured tails cannot be ranked, so these are modelled, for cloud disks at "
-            + TailSimulation.rate(tails.rivals().run()) + ".",
-        "Other disks can change them severalfold.");
+        "Bytes and reads are counted.",
+        "The measured tails cannot be ranked.",
+        "Modelled ones assume cloud disks at " + TailSimulation.rate(tails.rivals().run())
+            + "; other disks can change them severalfold.");
     ValueTable table = new ValueTable(counts.rivals(), joined(counts.metrics(), tails.metrics()), counts.orientation(),
-        joined(counts.columns(), headings), counts.rows().stream().map(row -> withTails(row, tails)).toList(), notes,
-        "");
+        headings, counts.rows().stream().map(row -> withTails(row, tails)).toList(), notes, "");
     // The sentences of an unfinished simulation begin with what is missing from it.
     List<String> ofTails = simulation.state() == TailSimulation.State.FINISHED
         ? simulation.sentences().stream().limit(1).toList()
@@ -93,6 +91,18 @@ final class QuickstartTable {
     int ofWarnings = Warning.lines(warnings.stream().filter(each -> !each.isForDetails()).toList()).size();
     int room = Math.max(1, MOST_SENTENCES - ofTails.size() - ofWarnings);
     return joined(measured.sentences().stream().limit(room).toList(), ofTails);
+  }
+
+  /// The heading of each time begins with its `kind`.
+  private static List<Column> headings(ValueTable table, String kind) {
+    List<Column> headings = new ArrayList<>(table.columns());
+    for (int i = 0; i < headings.size(); i++) {
+      Column column = headings.get(i);
+      if (table.metrics().get(i).isTimed()) {
+        headings.set(i, new Column(kind + " " + RunText.unbroken(column.name()), column.unit()));
+      }
+    }
+    return headings;
   }
 
   private static Row withTails(Row row, ValueTable tails) {

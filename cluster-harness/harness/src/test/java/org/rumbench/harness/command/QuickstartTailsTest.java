@@ -203,7 +203,7 @@ class QuickstartTailsTest {
 
   private void assertHasBothAnswers(String told) throws IOException {
     assertThat(told).containsSubsequence("amplification", "read p99", "\nbitcask  ").containsOnlyOnce("\nbitcask  ")
-        .containsIgnoringWhitespaces("so these are modelled").doesNotContain("nfinished", TailSimulation.NO_RESULT);
+        .containsIgnoringWhitespaces("Modelled ones assume").doesNotContain("nfinished", TailSimulation.NO_RESULT);
     assertThat(run().resolve(RunStore.REPORT_FILE)).content()
         .containsSubsequence(TailSimulation.MEASURED, "amplification", SIMULATED, "read p99", "bitcask")
         .contains("Compaction has no rate limit here").doesNotContain("nfinished", TailSimulation.NO_RESULT);

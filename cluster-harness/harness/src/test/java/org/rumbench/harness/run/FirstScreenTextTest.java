@@ -25,7 +25,7 @@ class FirstScreenTextTest {
     String screen = RunText.firstScreen(run);
 
     assertIsOneShortTable(screen);
-    assertThat(screen).containsPattern("throughput +modelled +modelled\n.* op/s +read p99 +read p99.9\n")
+    assertThat(screen).containsPattern("measured +modelled +modelled\n.* throughput +read p99 +read p99.9\n")
         .contains("20 MB", "Lowest modelled read p99: ", "too short to judge throughput (for wisckey).")
         .doesNotContain("update p99", "no-op", "latency", "CPU");
     for (ValueTable.Row row : run.simulation().orElseThrow().table().rows()) {
