@@ -37,7 +37,8 @@ class StudyCaptionsTest {
 
     assertThat(files.get("overlap-of-background-work-and-the-gain-from-asking-all-replicas.txt"))
         .contains("cluster, 3 nodes");
-    assertThat(files.get("memory-per-node-after-the-first-phase.txt")).contains("1 node or 3 nodes");
+    assertThat(files.get("memory-per-node-after-the-first-phase.txt"))
+        .containsSubsequence("1 node, ", " for one node; 3 nodes, ");
   }
 
   @Test
