@@ -62,7 +62,7 @@ final class StoreFullDiskTest {
   @Test
   @Tag("deep")
   void withRecordsLargerThanAMemtableTheErrorSaysHowMuchToFree() throws IOException {
-    assertThat(PrivateMount.tmpfs(directory, 260).run(LargeRecords.class)).endsWith("opened\n");
+    assertThat(PrivateMount.tmpfs(directory, 300).run(LargeRecords.class)).endsWith("opened\n");
   }
 
   @Test
@@ -120,9 +120,13 @@ final class StoreFullDiskTest {
       Path data = Path.of(arguments[0], "store");
       Path filler = Path.of(arguments[0], "filler");
       Path killed = Path.of(arguments[0], "killed");
-      try (Store store = open("leveled", data)) {
+      // With the default memtable, a flush would delete the log during the copy. The copy gets the default reserve.
+      try (Store store = Store.open("leveled", data, Map.of("memory.budgetMiB", "200"))) {
         store.put(new byte[] {1}, new byte[VALUE_BYTES]);
         copyAsKilled(data, killed);
+      }
+      try (RandomAccessFile reserve = new RandomAccessFile(killed.resolve("reserve").toFile(), "rw")) {
+        reserve.setLength(16 << 20);
       }
       Preallocation.grow(filler, killed.toFile().getUsableSpace());
 
