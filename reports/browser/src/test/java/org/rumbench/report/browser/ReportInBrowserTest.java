@@ -173,10 +173,11 @@ class ReportInBrowserTest {
 
   /// The timelines of these runs have rows that hold only the pause before a phase.
   @ParameterizedTest
-  @ValueSource(strings = {"quickstart", "ycsb-suite/measured"})
+  @ValueSource(strings = {"packed-simulation-v1.zip", "packed-prepared-v1.zip"})
   @Tag("deep")
   void noSecondIsPlottedBeforeItsPhase(String name, @TempDir Path directory) throws IOException {
-    StoredRun run = RunStore.load(RunArchive.unpack(Path.of("../../results/published", name + ".zip"), directory));
+    Path archive = Path.of("../../cluster-harness/harness/src/test/resources/golden", name);
+    StoredRun run = RunStore.load(RunArchive.unpack(archive, directory));
     browser.open(Files.writeString(directory.resolve("report.html"), ReportPage.render(run)), WIDE, HIGH);
     List<String> plotted = ((List<?>) ask("plottedSeconds()")).stream().map(String::valueOf).toList();
     List<String> early = new ArrayList<>();
