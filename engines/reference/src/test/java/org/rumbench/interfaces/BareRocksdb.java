@@ -71,13 +71,15 @@ final class BareRocksdb implements StoreRows.Contestant {
   }
 
   @Override
-  public void settle() throws RocksDBException, InterruptedException {
+  public void settle() throws RocksDBException {
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
       database.flush(flush);
     }
     while (database.getLongProperty("rocksdb.compaction-pending") > 0
         || database.getLongProperty("rocksdb.num-running-compactions") > 0) {
-      Thread.sleep(1);
+      // Pausing waits for the scheduled compactions, and continuing schedules the next ones.
+      database.pauseBackgroundWork();
+      database.continueBackgroundWork();
     }
   }
 

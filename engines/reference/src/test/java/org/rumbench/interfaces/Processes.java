@@ -61,7 +61,7 @@ final class Processes {
     return start(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.to(log.toFile())));
   }
 
-  private static synchronized Process start(ProcessBuilder builder) throws IOException {
+  static synchronized Process start(ProcessBuilder builder) throws IOException {
     Rounds.check(!isEnding, "the benchmark was stopped");
     builder.environment().put("TMPDIR", SCRATCH.toString());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));

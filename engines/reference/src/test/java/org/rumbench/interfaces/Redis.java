@@ -4,14 +4,16 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.Writer;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 /// A Redis on loopback that fsyncs before it answers a write, with one blocking connection for each thread.
 final class Redis implements AutoCloseable {
@@ -23,21 +25,28 @@ final class Redis implements AutoCloseable {
 
   private final List<Connection> connections = new ArrayList<>();
 
-  Redis(Path directory, int port, int threads) throws IOException, InterruptedException {
-    Path log = directory.resolve("redis.log");
-    Process server = Processes.start(List.of("redis-server", "--bind", "127.0.0.1", "--port", String.valueOf(port),
-        "--dir", directory.toString(), "--appendonly", "yes", "--appendfsync", "always", "--save", ""), log);
-    // Only the log tells that the port belongs to this server.
-    while (!Files.readString(log).contains("Ready to accept connections")) {
-      Rounds.check(server.isAlive(), "Redis did not start:\n" + Files.readString(log));
-      Thread.sleep(10);
-    }
+  Redis(Path directory, int port, int threads) throws IOException {
+    Process server = Processes.start(new ProcessBuilder("redis-server", "--bind", "127.0.0.1",
+        "--port", String.valueOf(port), "--dir", directory.toString(), "--appendonly", "yes",
+        "--appendfsync", "always", "--save", "").redirectErrorStream(true));
+    awaitReady(server.inputReader());
     for (int thread = 0; thread < threads; thread++) {
       Socket socket = new Socket(NodeRows.LOOPBACK, port);
       socket.setTcpNoDelay(true);
       connections.add(new Connection(new BufferedInputStream(socket.getInputStream(), 1 << 16),
           new BufferedOutputStream(socket.getOutputStream(), 1 << 16)));
     }
+  }
+
+  /// Only the log tells that the port belongs to this server. The rest is discarded, so the pipe never fills.
+  private static void awaitReady(BufferedReader log) throws IOException {
+    StringBuilder text = new StringBuilder();
+    while (text.indexOf("Ready to accept connections") < 0) {
+      String line = log.readLine();
+      Rounds.check(line != null, "Redis did not start:\n" + text);
+      text.append(line).append('\n');
+    }
+    Thread.ofPlatform().daemon().start(new FutureTask<>(() -> log.transferTo(Writer.nullWriter())));
   }
 
   void put(int thread, byte[] key, byte[] value) throws IOException {
