@@ -129,6 +129,17 @@ const coveredValues = () => [...document.querySelectorAll("#pairs .scroll")].fil
   .filter((box) => box.querySelector("tbody th")?.offsetWidth > 0.75 * box.clientWidth)
   .map((box) => box.querySelector("tbody th").textContent);
 
+// Words of the answer's column headings that begin on one line and end on another.
+const brokenWords = () => [...document.querySelectorAll("#answer .bars thead th")]
+  .flatMap((heading) => [...heading.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE))
+  .flatMap((text) => [...text.data.matchAll(/\p{L}+/gu)].filter((word) => {
+    const range = new Range();
+    range.setStart(text, word.index);
+    range.setEnd(text, word.index + word[0].length);
+    return range.getClientRects().length > 1;
+  }))
+  .map((word) => word[0]);
+
 // Contrast after the rules of WCAG.
 const luminance = (colour) => {
   const [r, g, b] = colour.match(/[\d.]+/g).map((part) => part / 255).map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4));

@@ -50,6 +50,9 @@ class ReportInBrowserTest {
   private static final int WIDE = 1280;
   private static final int NARROW = 390;
   private static final int HIGH = 800;
+  private static final Path PUBLISHED_QUICKSTART =
+      Path.of("../../cluster-harness/harness/target/published-pages/site/quickstart/report.html")
+          .toAbsolutePath().normalize();
   private static final SequencedMap<String, Path> PAGES = new LinkedHashMap<>();
 
   @TempDir
@@ -198,10 +201,18 @@ class ReportInBrowserTest {
   @Test
   @Tag("deep")
   void theTwoTablesOfTheQuickstartAreSavedUnderTwoNames() {
-    browser.open(Path.of("../../cluster-harness/harness/target/published-pages/site/quickstart/report.html")
-        .toAbsolutePath().normalize(), WIDE, HIGH);
+    browser.open(PUBLISHED_QUICKSTART, WIDE, HIGH);
     assertThat((List<?>) ask("savedNames('#answer details.data:not(figure *):has(table)')")).hasSize(2)
         .doesNotHaveDuplicates();
+  }
+
+  /// The tables have the least room just above the two widths at which the layout changes.
+  @ParameterizedTest
+  @ValueSource(ints = {660, 1120})
+  @Tag("deep")
+  void noHeadingOfTheQuickstartBreaksWithinAWord(int width) {
+    browser.open(PUBLISHED_QUICKSTART, width, HIGH);
+    assertThat(ask("brokenWords()")).isEqualTo(List.of());
   }
 
   @Test
