@@ -10,7 +10,6 @@ import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.answer.ValueTable.Column;
 import org.rumbench.analysis.answer.ValueTable.Field;
 import org.rumbench.analysis.answer.ValueTable.Row;
-import org.rumbench.analysis.metric.ClusterCosts;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.verdict.Obstacle;
@@ -32,7 +31,7 @@ final class QuickstartTable {
   static RunAnswer answer(AnsweredRun run, TailSimulation simulation) {
     RunRecord record = run.completed().record();
     return ranksTails(record, run.answer().table())
-        ? withMeasuredTails(run.answer())
+        ? withMeasuredTails(run.answer(), simulation)
         : withSimulatedTails(WhatIf.answer(withoutTails(record, run.answer().table()), run.studies()), simulation);
   }
 
@@ -55,14 +54,15 @@ final class QuickstartTable {
         record.experiment().withFigures(keys), record.floor(), record.cells(), record.digest());
   }
 
-  private static RunAnswer withMeasuredTails(RunAnswer measured) {
+  private static RunAnswer withMeasuredTails(RunAnswer measured, TailSimulation simulation) {
     ValueTable table = measured.table();
     boolean hasFloor = table.rows().stream().anyMatch(row -> row.design().equals(ValueTable.FLOOR));
     List<String> notes = notes(table,
         "Times are measured, the tails" + OfferedRate.suffix(table.rivals().summaries(), Metric.READ_P99) + ".",
         hasFloor ? "The no-op engine stores nothing." : "",
         "The report adds modelled tails for cloud disks.");
-    return new RunAnswer(measured.findings(), sentences(measured, List.of(), measured.warnings()), measured.details(),
+    List<String> missing = isFinished(simulation) ? List.of() : List.of(simulation.sentences().getFirst());
+    return new RunAnswer(measured.findings(), sentences(measured, missing, measured.warnings()), measured.details(),
         table.withNotes(notes), measured.warnings(), measured.metrics(), null, null);
   }
 
@@ -71,19 +71,21 @@ final class QuickstartTable {
     ValueTable tails = simulation.table();
     List<Column> headings = joined(headings(counts, "measured"), headings(tails, "modelled"));
     List<String> notes = notes(counts,
-        "Bytes and reads are counted.",
-        "The measured tails cannot be ranked.",
-        "Modelled ones assume cloud disks at " + TailSimulation.rate(tails.rivals().run())
-            + "; other disks can change them severalfold.");
+        "Measured tails cannot be ranked.",
+        "Modelled ones assume cloud disks at " + TailSimulation.rate(tails.rivals().run()) + ", not your disk.");
     ValueTable table = new ValueTable(counts.rivals(), joined(counts.metrics(), tails.metrics()), counts.orientation(),
         headings, counts.rows().stream().map(row -> withTails(row, tails)).toList(), notes, "");
-    // The sentences of an unfinished simulation begin with what is missing from it.
-    List<String> ofTails = simulation.state() == TailSimulation.State.FINISHED
+    List<String> ofTails = isFinished(simulation)
         ? simulation.sentences().stream().limit(1).toList()
         : simulation.sentences();
     List<Warning> warnings = joined(measured.warnings(), simulation.warnings());
     return new RunAnswer(measured.findings(), sentences(measured, ofTails, warnings), measured.details(), table,
         warnings, measured.metrics(), null, null);
+  }
+
+  /// The sentences of an unfinished simulation begin with what is missing from it.
+  private static boolean isFinished(TailSimulation simulation) {
+    return simulation.state() == TailSimulation.State.FINISHED;
   }
 
   /// The last measured findings give way to warnings, because the table shows them too. The first always stays.
@@ -116,7 +118,7 @@ final class QuickstartTable {
     if (table.values().anyMatch(Value::isUncompared)) {
       notes.add(onlyLacksRepeats(table) ? "? needs more repeats." : "? means not compared.");
     }
-    ClusterCosts.note(table.rivals().run(), table.metrics()).ifPresent(notes::add);
+    notes.add("Bytes and reads are counted per replica.");
     notes.addAll(List.of(onTimes));
     return notes.stream().filter(note -> !note.isEmpty()).toList();
   }

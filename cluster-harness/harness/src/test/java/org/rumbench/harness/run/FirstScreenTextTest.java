@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -50,6 +52,22 @@ class FirstScreenTextTest {
         .containsIgnoringWhitespaces("Times are measured, the tails at 5,").doesNotContain("cannot be ranked");
   }
 
+  @Test
+  void aFailedSimulationIsNamedBesideTailsThatCanBeRanked(@TempDir Path root) throws IOException {
+    StoredRun quickstart = published("quickstart", root);
+    AnsweredRun ranked = AnsweredRun.of(quickstart.simulation().orElseThrow());
+    TailSimulation whole = TailSimulation.of(quickstart).orElseThrow();
+    String missing = "The simulation of the tails failed.";
+    TailSimulation failed =
+        new TailSimulation(TailSimulation.State.FAILED, whole.heading(), List.of(missing), whole.table(), List.of());
+
+    String screen = RunText.firstScreen(new AnsweredRun(
+        ranked.stored(), ranked.completed(), ranked.studies(), ranked.answer(), Optional.of(failed)));
+
+    assertIsOneShortTable(screen);
+    assertThat(screen).contains(missing);
+  }
+
   private static void assertIsOneShortTable(String screen) {
     assertThat(screen.lines()).hasSizeLessThanOrEqualTo(30 - CLOSING_LINES).allMatch(line -> line.length() <= 100);
     assertThat(screen).containsOnlyOnce("\nleveled  ").doesNotContain("MiB", "cell", "point", "harness", "add --");
@@ -57,7 +75,8 @@ class FirstScreenTextTest {
     List<String> below = List.of(screen.split("\nwisckey  .*\n", 2)[1].split("\n\n", -1));
     String warnings = String.join(" ", below.subList(1, below.size()));
     assertThat((sentences + " " + warnings).strip().split("(?<=\\.)\\s", -1)).hasSizeBetween(1, 4);
-    assertThat(below.getFirst().strip().split("\\s+", -1)).hasSizeBetween(10, 50);
+    String noteWithRocksDb = below.getFirst().strip() + " " + Headlines.BINDING;
+    assertThat(noteWithRocksDb.split("\\s+", -1)).hasSizeBetween(15, 50);
   }
 
   @Test
