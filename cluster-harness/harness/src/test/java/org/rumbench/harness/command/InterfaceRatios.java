@@ -19,6 +19,8 @@ final class InterfaceRatios {
         .mapToDouble(columns -> Double.parseDouble(columns[RATIO_COLUMN]))
         .summaryStatistics();
     assertThat(ratios.getCount()).as("rows named %s", pattern).isPositive();
-    return String.format(Locale.ROOT, "%.2f to %.2f", ratios.getMin(), ratios.getMax());
+    return ratios.getCount() == 1
+        ? String.format(Locale.ROOT, "%.2f", ratios.getMin())
+        : String.format(Locale.ROOT, "%.2f to %.2f", ratios.getMin(), ratios.getMax());
   }
 }

@@ -74,7 +74,7 @@ class WorkloadTableTest {
   @Test
   void noValueIsMarkedAsBestBesideABetterOneThatIsNotCompared() throws IOException {
     assertThat(RunText.firstScreen(AnsweredRun.of(load("../../results/published/ycsb-suite/measured.zip"))))
-        .containsPattern("  YCSB A at 3,187 op/s +7.83 / 18.7\\? +7.27 / 16.7\\? +5.28\\*\\? / ");
+        .containsPattern("  YCSB A at 1,594 op/s +4.00 / 11.7\\? +3.85 / 10.7\\? +3.51\\*\\? / ");
   }
 
   @Test
