@@ -36,7 +36,7 @@ final class AdviceText {
     boolean hasLimit =
         Double.isFinite(question.diskBytes()) || (question.device().isPresent() && question.operationsPerSecond() > 0);
     return "node      " + size(real) + "; " + space(question)
-        + (hasLimit ? headroom(question, "; %s of disk space and load stay free") : "") + "\n" + work(real);
+        + (hasLimit ? headroom(question, "; %s of disk space and I/O stay free") : "") + "\n" + work(real);
   }
 
   static String space(Question question) {
@@ -105,7 +105,7 @@ final class AdviceText {
     List<String> notes = new ArrayList<>();
     Stream.of(question.notes(), real.workload().caveats(), question.plan().notices()).forEach(notes::addAll);
     if (question.device().isPresent()) {
-      notes.add("Loads assume direct reads, leave out CPU, network and fsyncs, and say nothing of latency.");
+      notes.add("Throughputs assume direct reads, leave out CPU, network and fsyncs, and say nothing of latency.");
     } else if (question.deployment().flatMap(Deployment::device).isPresent()) {
       notes.add("The I/O of scans is not forecast. For the saturation throughput, run tail-latency.");
     }
@@ -155,8 +155,8 @@ final class AdviceText {
     Map<String, Function<Candidate, String>> columns = new LinkedHashMap<>(Map.of("design", Candidate::design));
     String title = "";
     if (device.isPresent()) {
-      title = "Saturation throughput: the load at which the disk is fully busy. ";
-      columns.put("load, op/s", each -> load(each.demand(workload).on(device.get())));
+      title = "Saturation throughput: the rate at which the disk is fully busy. ";
+      columns.put("throughput, op/s", each -> load(each.demand(workload).on(device.get())));
       columns.put("limited by", each -> each.demand(workload).on(device.get()).limit().words());
     }
     if (rate > 0 && device.isPresent()) {

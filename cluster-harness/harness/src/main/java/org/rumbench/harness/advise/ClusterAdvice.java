@@ -31,7 +31,7 @@ public final class ClusterAdvice {
   /// Makes the forecasts. `question` has the data of the service, and the limits of one node.
   public ClusterAdvice(Question question, Service service) {
     UserException.require(service.operationsPerSecond() == 0 || !question.workload().hasScans(),
-        "--total-rate: the I/O of scans is not forecast; leave it out, and measure the load with run tail-latency");
+        "--total-rate: the I/O of scans is not forecast; leave it out, and find the rate with run tail-latency");
     UserException.require(
         service.operationsPerSecond() == 0 || question.device().isPresent() || Double.isFinite(question.diskBytes()),
         "--total-rate needs the device of a node, such as --device gp3, or for the wear alone its --disk");
@@ -159,7 +159,7 @@ public final class ClusterAdvice {
     question.device().ifPresent(
         _ -> columns.put("saturates at, op/s", each -> AdviceText.load(each.perOperation())));
     return "\nFORECAST from cost models, with " + AdviceText.percent(service.headroom())
-        + " of disk space and load free"
+        + " of disk space and I/O free"
         + (service.deployment().replicas() == 1 ? "" : " after the loss of one node") + "\n"
         + AdviceText.table(columns, sizing.fitting()) + writes();
   }

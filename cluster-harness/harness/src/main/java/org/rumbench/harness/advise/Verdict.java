@@ -24,7 +24,7 @@ final class Verdict {
   /// The error of a forecast amplification.
   static final double TOLERANCE = 1.2;
 
-  static final String SCANS = "The I/O of scans is not forecast, so the loads are not compared; for that, give your "
+  static final String SCANS = "The I/O of scans is not forecast, so throughputs are not compared; for that, give your "
       + "workload to ./rumbench run tail-latency.";
 
   private Verdict() {}
@@ -69,7 +69,7 @@ final class Verdict {
       double load = device.map(on -> each.demand(question.workload()).on(on).highest()).orElse(0.0)
           * question.operationsPerSecond() / (1 - question.headroom());
       if (each.isCapable() && use < TOLERANCE && Math.max(load, 1 / load) < loadTolerance(real)) {
-        lines.add("The rate is within the error of the load that is forecast for " + each.design() + ".");
+        lines.add("The rate is within the error of the throughput that is forecast for " + each.design() + ".");
       }
     }
     return lines;
@@ -132,14 +132,14 @@ final class Verdict {
       return names(best) + ", which " + merit(hasDevice) + " of the designs that fit (forecast).";
     }
     return (best.size() == 1 ? "" : "no difference between ") + names(best) + ". "
-        + (hasDevice ? "The loads of " : "The bytes per operation of ") + names(finalists)
+        + (hasDevice ? "The throughputs of " : "The bytes per operation of ") + names(finalists)
         + " are equal within the error of the forecast, "
         + (best.equals(finalists) ? "and so is their disk space." : "so the least disk space decides.");
   }
 
   /// What makes a design a finalist.
   static String merit(boolean hasDevice) {
-    return hasDevice ? "serves the highest load" : "has the least I/O per operation";
+    return hasDevice ? "has the highest throughput" : "has the least I/O per operation";
   }
 
   private static String price(Candidate chosen, List<Candidate> fitting) {

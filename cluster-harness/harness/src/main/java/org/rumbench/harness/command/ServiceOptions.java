@@ -34,7 +34,7 @@ final class ServiceOptions {
   private @Nullable String writeQuorum;
 
   @Option(names = "--headroom", paramLabel = "SHARE",
-      description = "Disk space and load that stay free, in a cluster after the loss of one node; default: 30%%.")
+      description = "Disk space and I/O that stay free, in a cluster after the loss of one node; default: 30%%.")
   private @Nullable String headroom;
 
   /// Null unless a cluster is to be sized.

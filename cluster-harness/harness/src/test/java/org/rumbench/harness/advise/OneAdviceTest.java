@@ -75,7 +75,7 @@ class OneAdviceTest {
 
     String line = text.replace("\n  ", " ").lines().filter(each -> each.startsWith("Advice:")).findFirst().orElse("");
     // That sentence also names the designs that lose by their disk space.
-    softly.assertThat(line.replaceFirst("The (loads|bytes per operation) of [^.]*\\.", ""))
+    softly.assertThat(line.replaceFirst("The (throughputs|bytes per operation) of [^.]*\\.", ""))
         .as("%s: %s%n%s", source, sizing.fitting().stream().map(each -> each.design() + each.step() + each.nodes())
             .toList(), text)
         .contains(advised.design());

@@ -249,7 +249,7 @@ class AdviseCommandTest {
   void aLooserStepServesARateThatTheDefaultCannot() {
     String question = "advise --plan --value-bytes 10000 --reads 0% --data 500GB --memory 64GiB --device gp3 "
         + "--headroom 0 --set engines=bitcask";
-    double load = column(output(0, question).replaceFirst("(?s).*load, op/s", ""), "bitcask", 0);
+    double load = column(output(0, question).replaceFirst("(?s).*throughput, op/s", ""), "bitcask", 0);
 
     assertThat(output(0, question + " --rate " + 1.05 * load))
         .contains("Advice: bitcask", "bitcask fits only with --set engine.bitcask.mergeDeadFraction=0.55");
@@ -276,7 +276,7 @@ class AdviseCommandTest {
         + "--device gp3 --set ladder.target=10ms");
     String check = text.substring(text.indexOf("./rumbench run") + "./rumbench ".length()).strip();
 
-    assertThat(text).contains("FORECAST", "30 % of disk space and load free after the loss of one node",
+    assertThat(text).contains("FORECAST", "30 % of disk space and I/O free after the loss of one node",
         "leave out CPU, network").containsPattern("leveled +[0-9]+ +IOPS").contains("Advice: leveled on ");
     assertThat(check).contains("tail-latency --value-bytes 300 --reads 0.70 --device gp3", "ladder.target=10ms");
     // The model reads more per get than a real node, and that node's 8,571 op/s would overload it.

@@ -28,7 +28,7 @@ class NodeCountTest {
   }
 
   private static double load(String answer, String design) {
-    return Double.parseDouble(find("(?s)load, op/s.*?\n" + design + " +([0-9,]+) ", answer).replace(",", ""));
+    return Double.parseDouble(find("(?s)throughput, op/s.*?\n" + design + " +([0-9,]+) ", answer).replace(",", ""));
   }
 
   /// Follows the advice on the volume, and returns the count that it promised.
@@ -98,7 +98,7 @@ class NodeCountTest {
   @Test
   void theLoadsOfCachedDataTieWithinAWiderError() {
     assertThat(output(0, "advise --plan --value-bytes 10000 --reads 90% --data 200MB --memory 512MiB --device gp3"))
-        .contains("The loads of leveled, size-tiered, bitcask and wisckey are equal within the error");
+        .contains("The throughputs of leveled, size-tiered, bitcask and wisckey are equal within the error");
   }
 
   /// The expected values are those of a simulated node of this size.
@@ -114,7 +114,7 @@ class NodeCountTest {
     assertThat(load(answer, "size-tiered")).isCloseTo(57_700, withinPercentage(25));
     assertThat(load(answer, "bitcask")).isCloseTo(59_800, withinPercentage(25));
     assertThat(List.of(answer, smaller))
-        .allMatch(each -> each.contains("The loads of size-tiered and bitcask are equal within the error"));
+        .allMatch(each -> each.contains("The throughputs of size-tiered and bitcask are equal within the error"));
   }
 
   @Test

@@ -141,7 +141,7 @@ public record NextStep(String purpose, String command, String experiment, Map<St
   /// conditions.
   NextStep afterSimulatedTails(RunRecord measured) {
     return experiment.equals(TailCommand.EXPERIMENT)
-        ? toTails("for each design's highest load, and its tails with a rate limit", TailStep.ofDesigns(measured))
+        ? toTails("for each design's throughput, and its tails with a rate limit", TailStep.ofDesigns(measured))
         : this;
   }
 
