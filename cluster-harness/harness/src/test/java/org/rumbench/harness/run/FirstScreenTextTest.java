@@ -76,7 +76,7 @@ class FirstScreenTextTest {
     String warnings = String.join(" ", below.subList(1, below.size()));
     assertThat((sentences + " " + warnings).strip().split("(?<=\\.)\\s", -1)).hasSizeBetween(1, 4);
     String noteWithRocksDb = below.getFirst().strip() + " " + Headlines.BINDING;
-    assertThat(noteWithRocksDb.split("\\s+", -1)).hasSizeBetween(15, 50);
+    assertThat(noteWithRocksDb.split("\\s+", -1)).hasSizeBetween(16, 50);
   }
 
   @Test
