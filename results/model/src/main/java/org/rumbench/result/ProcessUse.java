@@ -62,11 +62,4 @@ public record ProcessUse(
   private static @Nullable Double divided(@Nullable Double seconds, int factor) {
     return seconds == null ? null : Double.valueOf(seconds / factor);
   }
-
-  /// The same, with so many threads at idle priority.
-  public ProcessUse withIdlePriorityThreads(int count) {
-    return new ProcessUse(processorSeconds, otherProcessorSeconds, residentBytes, deviceReadBytes, deviceWrittenBytes,
-        stolenSeconds, throttledSeconds, pausedSeconds, compilerSeconds, driverWaitSeconds,
-        count == 0 ? null : Integer.valueOf(count));
-  }
 }

@@ -1,7 +1,6 @@
 package org.rumbench.harness.cell;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -21,8 +20,6 @@ import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.ProcessUse;
-import org.rumbench.result.Timeline;
-import org.rumbench.result.TimelineRow;
 
 /// The warnings on timings that the JVM or the scheduler made, and not the design.
 public final class TimingWarnings {
@@ -32,13 +29,11 @@ public final class TimingWarnings {
   private static final double MAX_LOST_SHARE = 0.005;
   /// If requests started less late than this share of the response p99, the store set that.
   private static final double MIN_WAIT_SHARE = 0.25;
-  private static final int MIN_BACKLOG_SECONDS = 3;
-  private static final double MIN_BACKLOG_GROWTH = 1.1;
 
   private TimingWarnings() {}
 
-  /// Those of a measured phase, whose seconds are among `timeline`.
-  static List<Mark> of(Phase phase, List<TimelineRow> timeline, Configuration settings, CellScript script) {
+  /// Those of a measured phase.
+  static List<Mark> of(Phase phase, Configuration settings, CellScript script) {
     ProcessUse use = phase.process();
     List<Mark> marks = new ArrayList<>();
     if (use == null || settings.target().hasVirtualTime()) {
@@ -48,15 +43,6 @@ public final class TimingWarnings {
     coldJvm(phase.name(), compilerShare, settings, script).ifPresent(marks::add);
     if (settings.target().isBare() && !phase.isClosedLoop()) {
       lateDriver(phase, use).ifPresent(marks::add);
-    }
-    if (phase.hadRequestsFirst()) {
-      List<Long> backlogBytes = timeline.stream()
-          .filter(row -> row.phase().equals(phase.name()))
-          // Later rows may follow the wait for compaction.
-          .filter(row -> (double) row.second() + 1 <= phase.beginSeconds() + phase.durationSeconds())
-          .map(row -> Timeline.orZero(row.debtBytes()))
-          .toList();
-      growingBacklog(phase.name(), backlogBytes).ifPresent(marks::add);
     }
     return marks;
   }
@@ -89,22 +75,6 @@ public final class TimingWarnings {
         ? Optional.empty()
         : mark(MarkKind.LATE_DRIVER, phase.name(), String.format(Locale.ROOT, "the driver had no CPU for %.1f %% of "
             + "the time, which can set the response p99; compare service times, or use more cores", 100 * share));
-  }
-
-  /// A backlog is a sawtooth, so this compares its troughs in the first and the last third of the seconds.
-  static Optional<Mark> growingBacklog(String phase, List<Long> bytesBySecond) {
-    int count = bytesBySecond.size();
-    int third = Math.max(MIN_BACKLOG_SECONDS, count / 3);
-    if (count <= third) {
-      return Optional.empty();
-    }
-    long firstBytes = Collections.min(bytesBySecond.subList(0, third));
-    long lastBytes = Collections.min(bytesBySecond.subList(count - third, count));
-    return lastBytes <= MIN_BACKLOG_GROWTH * firstBytes
-        ? Optional.empty()
-        : mark(MarkKind.GROWING_BACKLOG, phase, String.format(Locale.ROOT, "the compaction backlog grew from %,d to "
-            + "%,d bytes, so the latencies leave out deferred work; lower the rate, or set requestsFirst=false",
-            firstBytes, lastBytes));
   }
 
   /// For a cell whose replicas started as copies. Loaded replicas of our LSM trees compact together too, but merges,

@@ -85,7 +85,7 @@ public final class UntimedCells {
   private Optional<String> whyPhases(PlannedCell cell) {
     Configuration settings = cell.configuration();
     boolean hasOpenLoop = cell.phases().stream().anyMatch(phase -> !phase.isClosed(settings));
-    if (cell.script().hasIdlePriority() || (hasOpenLoop && !skipsTimings())) {
+    if (hasOpenLoop && !skipsTimings()) {
       return Optional.of("an open loop must sustain its rate");
     }
     return Studies.all().stream().filter(study -> study.needsMachineAlone(settings)).findFirst()

@@ -9,8 +9,6 @@ public final class RoundProbe {
   /// Of all CPUs. The kernel's threads count as others, although they write back what the cells write.
   private static final double MAX_OTHERS_SHARE = 0.15;
   private static final double MAX_STOLEN_SHARE = 0.05;
-  private static final double BUSY_SHARE = 1.0 / 3;
-  private static final long WATCH_MILLIS = 1_000;
 
   private final ProcessMeter meter = ProcessMeter.withoutCompiler();
   private final List<Double> stolenShares = new ArrayList<>();
@@ -20,13 +18,6 @@ public final class RoundProbe {
 
   /// The round begins now.
   public RoundProbe() {}
-
-  /// Watches the machine for a moment, and returns whether other processes use over a third of its CPUs.
-  public static boolean isMachineBusy() throws InterruptedException {
-    RoundProbe probe = new RoundProbe();
-    Thread.sleep(WATCH_MILLIS);
-    return probe.othersShare() > BUSY_SHARE;
-  }
 
   private double othersShare() {
     double othersSeconds = Objects.requireNonNullElse(meter.take(null, true).otherProcessorSeconds(), 0.0);

@@ -163,8 +163,6 @@ public final class PlanText {
         ? "C1 only, whose code is slower than that of the usual C2"
         : "");
     add(lines, plan, "phases", PlanText::phases);
-    add(lines, plan, "requests first", cell -> !cell.script().hasIdlePriority() ? ""
-        : "background threads have idle priority in open loops");
     add(lines, plan, "base rate", PlanText::baseRate);
     for (String key : List.of(PlannedFaults.KEY, PlannedChanges.KEY)) {
       add(lines, plan, key, cell -> cell.configuration().text(key).replaceFirst("(?i)^none$", ""));

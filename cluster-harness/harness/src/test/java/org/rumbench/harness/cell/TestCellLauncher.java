@@ -27,8 +27,7 @@ public final class TestCellLauncher implements CellLauncher {
     settings.put("jvm.compiler", "c1");
     settings.put("jvm.gc", "serial");
     settings.put("jvm.preTouch", "false");
-    // It would starve a cell beside other tests, and could not be undone in the test's JVM.
-    PlannedCell cell = request.cell().with(settings).atNormalPriority();
+    PlannedCell cell = request.cell().with(settings);
     CellRequest cheap = new CellRequest(cell, request.output(), request.data(), 0, request.neighbours());
     return isForking ? CellProcess.start(cheap) : new InProcessCell(cheap);
   }

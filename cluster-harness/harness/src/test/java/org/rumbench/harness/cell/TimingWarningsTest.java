@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,19 +43,9 @@ class TimingWarningsTest {
         List.of(latency(LatencyKind.WAIT, waitMicros), latency(LatencyKind.RESPONSE, 1_000)),
         new Background(0, 0, 0, 0, 0, 0), 0, null, null, use(compilerSeconds, driverWaitSeconds), null);
 
-    List<Mark> marks = TimingWarnings.of(phase, List.of(), BARE.configuration(), BARE.script());
+    List<Mark> marks = TimingWarnings.of(phase, BARE.configuration(), BARE.script());
 
     assertThat(marks.stream().map(Mark::kind).toList()).hasToString(kinds);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-      "0 0 0 0 0 0 0 0 0, false", "0 5 9 0 5 9 0 5 9, false", "9 8 7 6 5 4 3 2 1, false",
-      "0 1 2 3 4 5 6 7 8, true", "0 9 9 9 9 9 9 9 9, true", "0 0 0 0 0 0 2 4 6, true"})
-  void aBacklogGrowsIfItsTroughsDo(String bySecond, boolean grows) {
-    List<Long> bytes = Stream.of(bySecond.split(" ")).map(Long::valueOf).toList();
-
-    assertThat(TimingWarnings.growingBacklog(Phase.RUN, bytes).isPresent()).isEqualTo(grows);
   }
 
   @Test

@@ -42,10 +42,10 @@ class RerunCommandTest {
     Path inputs = run.resolve(RunInputs.FILE);
     Files.writeString(inputs, Files.readString(inputs)
         .replace("\nset:\n", "\nset:\n  memory.fitKeys: 'false'\n  sweep.separately: 'true'\n")
-        .replace("\n  settings:\n", "\n  settings:\n    cluster.maxReadLanes: '3'\n")
+        .replace("\n  settings:\n", "\n  settings:\n    cluster.maxReadLanes: '3'\n    requestsFirst: 'true'\n")
         .replace("\n      settings:\n", "\n      settings:\n        memory: {fitValues: 'false'}\n"));
 
-    assertThat(inputs).content().contains("fitKeys", "maxReadLanes", "fitValues");
+    assertThat(inputs).content().contains("fitKeys", "maxReadLanes", "requestsFirst", "fitValues");
     assertThat(planOf(run)).contains("experiment: quorum-tail").isEqualTo(plain);
   }
 

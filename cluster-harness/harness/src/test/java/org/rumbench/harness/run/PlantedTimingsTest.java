@@ -84,15 +84,4 @@ class PlantedTimingsTest {
     assertThat(cell.closedLoop().orElseThrow().operations()).map(OperationCount::operation)
         .containsExactly("READ", "INSERT");
   }
-
-  @Test
-  void starvedCompactionDoesNotPassForAShortTail() throws IOException, InterruptedException {
-    Cell cell = run("requestsFirst: true, jvm.compiler: c1, engine.leveled: {memtableBytes: 128k, "
-        + "compactionBytesPerSecond: 1k, l0SlowdownTrigger: 500, l0StopTrigger: 600}",
-        "{name: run, rate: 500, seconds: 8}");
-
-    assertThat(cell.phases()).map(Phase::hadRequestsFirst).containsExactly(false, false, true);
-    assertThat(Warnings.on(cell, Metric.WRITE_P99)).contains(MarkKind.GROWING_BACKLOG);
-    assertThat(directory.resolve("run").resolve(RunStore.REPORT_FILE)).content().contains("latencies leave out");
-  }
 }

@@ -23,7 +23,6 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.machine.IdlePriority;
 import org.rumbench.result.Cell;
 import org.rumbench.result.CellMethod;
 import org.rumbench.result.RunArchive;
@@ -92,16 +91,6 @@ class UnequalMethodsTest {
     RunRecord fitted = run("short", SMALL, Map.of("workload.spec", "d", "workload.fitWarmUp", "true"));
 
     assertThat(RunComparison.of(base, fitted).summary()).startsWith("measure the base again");
-  }
-
-  /// The launcher of tests runs every cell at normal priority, as a busy machine does.
-  @Test
-  void aResumedRunKeepsThePriorityOfItsFinishedCells() throws Exception {
-    run("run", SMALL, Map.of("requestsFirst", "true"));
-
-    assertThat(command().resume(directory.resolve("run").toString(), null, Map.of("run.repeats", "2"))).isZero();
-    assertThat(launcher.started).map(request -> request.script().hasIdlePriority())
-        .containsExactly(IdlePriority.isAvailable(), false);
   }
 
   /// Merges cannot keep up with the phase, but the counted window waits for them.

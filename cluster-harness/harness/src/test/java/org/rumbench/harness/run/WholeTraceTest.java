@@ -2,6 +2,7 @@ package org.rumbench.harness.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.verdict.PairVerdict;
+import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.planner.AdHocExperiment;
 import org.rumbench.harness.plan.planner.PlannedRun;
@@ -113,9 +115,10 @@ class WholeTraceTest {
 
     assertThat(PlannedRun.of(AdHocExperiment.NAME, HOME.experiments(), given("target= engines=")).plan().cells())
         .isEqualTo(replay.plan().cells());
-    assertThat(PlannedRun.of(AdHocExperiment.NAME, HOME.experiments(), given("workload.dataBytes=20MB max.seconds=1"))
-        .plan().notices()).containsExactly("workload.dataBytes has no effect: a trace is replayed",
-            "max.seconds has no effect: a trace is replayed in one phase, run");
+    assertThat(PlannedRun.of(AdHocExperiment.NAME, HOME.experiments(), given("workload.dataBytes=20MB"))
+        .plan().notices()).containsExactly("workload.dataBytes has no effect: a trace is replayed");
+    assertThatThrownBy(() -> PlannedRun.of(AdHocExperiment.NAME, HOME.experiments(), given("max.seconds=1")))
+        .isInstanceOf(UserException.class).hasMessageContaining("max.seconds");
   }
 
   @Test

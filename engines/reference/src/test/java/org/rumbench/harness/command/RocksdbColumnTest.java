@@ -6,13 +6,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.cell.PreparedStore;
 import org.rumbench.harness.machine.LargeMachine;
 import org.rumbench.harness.plan.Configuration;
@@ -87,39 +84,6 @@ class RocksdbColumnTest {
 
     assertThat(plan.designs()).hasSize(4).doesNotContain(DESIGN);
     assertThat(plan.notices()).contains(DESIGN + " is skipped: it cannot be simulated");
-  }
-
-  @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
-      engines     | leveled,rocksdb-leveled |
-      engines     | leveled,sqlite          | the background threads of sqlite are unknown
-      target      | processes               | target is processes
-      run.arrival | closed                  | no phase is an open loop
-      """)
-  void requestsGoFirstForAllDesignsOrForNone(String key, String value, @Nullable String reason) {
-    ExperimentPlan plan = plan(Map.of("points", "a", "requestsFirst", "true", key, value));
-
-    assertThat(plan.withoutAgeing().cells()).map(cell -> cell.script().hasIdlePriority()).containsOnly(reason == null);
-    assertThat(plan.notices()).filteredOn(notice -> notice.contains("requestsFirst"))
-        .hasSize(reason == null ? 0 : 1)
-        .allSatisfy(notice -> assertThat(notice).contains(reason));
-  }
-
-  @Test
-  void variantsInheritThePriorityOfTheirPoint() {
-    ExperimentPlan plan =
-        plan(Map.of("points", "a", "requestsFirst", "true", "engines", "leveled,sqlite", "whatIf", "true"));
-
-    assertThat(plan.cells()).anyMatch(PlannedCell::isVariant).noneMatch(cell -> cell.script().hasIdlePriority());
-  }
-
-  @Test
-  void noClosedLoopRunsAtIdlePriority() {
-    ExperimentPlan plan = plan(
-        Map.of("requestsFirst", "true", "max.arrival", "poisson", "max.rate", "100", "run.arrival", "closed"));
-
-    assertThat(plan.cells()).noneMatch(cell -> cell.script().hasIdlePriority());
-    assertThat(plan.notices()).anyMatch(notice -> notice.contains("idle priority cannot be undone"));
   }
 
   @Test

@@ -14,8 +14,8 @@ import org.rumbench.harness.plan.experiment.YamlValue;
 /// The settings that no longer exist. A stored run may name them, but a user may not.
 public final class RetiredSettings {
   private static final List<String> NAMES = List.of(
-      "cluster.maxReadLanes", "memory.fitKeys", "memory.fitValues", "sweep.separately", "workload.skipLongOpenLoops",
-      "workload.zipfLoadedFirst");
+      "cluster.maxReadLanes", "memory.fitKeys", "memory.fitValues", "requestsFirst", "sweep.separately",
+      "workload.skipLongOpenLoops", "workload.zipfLoadedFirst");
   /// The fields of stored inputs that set, sweep or label a key.
   private static final Pattern PLACE = Pattern.compile("(set\\.sweep(?!\\.separately)|set"
       + "|experiment\\.(settings|ifSimulated|sweep|labels|points\\.[^.]+\\.settings|aliases\\.[^.]+))"

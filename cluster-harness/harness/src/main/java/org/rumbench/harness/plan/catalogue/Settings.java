@@ -173,7 +173,6 @@ public final class Settings {
       CommonRate.SATURATION,
       REPLACE_SECONDS,
       MethodKeys.DRIVER_COST,
-      MethodKeys.REQUESTS_FIRST,
       HANG_SECONDS,
       MAX_EVENTS,
       SHARED_JVM,

@@ -138,7 +138,7 @@ public final class KeyEffects {
     }
   }
 
-  public static String notice(Collection<String> keys, String reason) {
+  private static String notice(Collection<String> keys, String reason) {
     return String.join(", ", keys) + (keys.size() == 1 ? " has" : " have") + " no effect: " + reason;
   }
 

@@ -50,7 +50,7 @@ final class KeyScope {
     if (key.equals("device.directReads") && value.layer() == Layer.SETTINGS) {
       return null; // It is there for whichever device the experiment is run with.
     }
-    if (key.equals(MethodKeys.REQUESTS_FIRST.name()) || key.equals(MethodKeys.JIT_SECONDS.name())) {
+    if (key.equals(MethodKeys.JIT_SECONDS.name())) {
       return ofRealClock(value);
     }
     String group = key.substring(0, Math.max(0, key.indexOf('.')));
@@ -67,10 +67,7 @@ final class KeyScope {
     if (Key.isOff(value.text()) || (settings.target().hasVirtualTime() && value.layer() == Layer.SETTINGS)) {
       return null;
     }
-    MethodChoice choice = new MethodChoice(settings, point.phases());
-    return value.key().equals(MethodKeys.REQUESTS_FIRST.name())
-        ? choice.priorityObstacle(point.designs(), catalogue.designs()).orElse(null)
-        : choice.jitObstacle().orElse(null);
+    return new MethodChoice(settings, point.phases()).jitObstacle().orElse(null);
   }
 
   private @Nullable String ofEngine(Assignment value) {

@@ -74,9 +74,6 @@ public final class MethodKeys {
   public static final Key<Long> COUNTED_IN_FLIGHT = Key.count("load.countedInFlight", 0,
       "operations in flight in the amplification phase; unless set, the concurrency that you chose, with fsyncs or "
           + "storage=direct; 0: load.inFlight").atMost(Integer.MAX_VALUE).with(Key.Trait.SWITCH);
-  public static final Key<Boolean> REQUESTS_FIRST = Key.bool("requestsFirst", false,
-      "background and JIT compiler threads get idle priority in open loops, whose latencies then leave out "
-          + "compaction's CPU time; needs an idle machine").with(Key.Trait.SWITCH);
   /// The setting behind `--what-if`.
   public static final Key<Boolean> WHAT_IF = Key.bool("whatIf", false,
       "also measure the variants of each design, and say which dominate its default or reverse a ranking")
@@ -102,8 +99,7 @@ public final class MethodKeys {
   /// The settings of the method that a point or a sweep sets. A limit on the first phase replaces the warm-up.
   static List<String> varied(List<Assignment> assignments) {
     List<String> keys =
-        Stream.of(AGEING, PRECONDITIONING, FIT_WARM_UP, FORCED_FLUSHES, PREPARED, JIT_SECONDS, REQUESTS_FIRST,
-                COUNTED_OPERATIONS)
+        Stream.of(AGEING, PRECONDITIONING, FIT_WARM_UP, FORCED_FLUSHES, PREPARED, JIT_SECONDS, COUNTED_OPERATIONS)
             .map(Key::name).toList();
     return assignments.stream().filter(Assignment::isVaried).map(Assignment::key)
         .filter(key -> keys.contains(key) || key.endsWith(".operations") || key.endsWith(PhasePlan.OVERWRITES))

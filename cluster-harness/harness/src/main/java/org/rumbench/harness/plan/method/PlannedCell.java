@@ -100,11 +100,6 @@ public record PlannedCell(
     return new PlannedCell(design, sweep, repeat, configuration, kept, role, script);
   }
 
-  /// It without idle priority.
-  public PlannedCell atNormalPriority() {
-    return with(script.withIdlePriority(false));
-  }
-
   /// What a cell is for.
   public enum Role {
     /// It is a point of the experiment.

@@ -2,13 +2,10 @@ package org.rumbench.harness.plan.planner;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
-import org.rumbench.harness.plan.check.KeyEffects;
 import org.rumbench.harness.plan.check.WorkloadWords;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.experiment.ExperimentReader;
@@ -17,7 +14,6 @@ import org.rumbench.harness.plan.method.MethodKeys;
 import org.rumbench.harness.plan.sizing.ClusterSize;
 import org.rumbench.harness.plan.workload.TraceSettings;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
-import org.rumbench.result.Phase;
 import org.rumbench.workload.WorkloadSpec;
 
 /// The experiment of a run that names none: the quickstart, or `replay` for a trace, titled by what was asked.
@@ -32,14 +28,7 @@ public final class AdHocExperiment {
       Map<String, String> preparation = Map.of(MethodKeys.PREPARED.name(), "large");
       return PlannedRun.of(basedOn("quickstart", preparation, directory, given), given);
     }
-    // Commands that were written for the quickstart's phases keep working.
-    List<String> unused = given.keySet().stream().filter(key -> key.startsWith(Phase.MAX + ".")).sorted().toList();
-    Map<String, String> used = new TreeMap<>(given);
-    unused.forEach(used::remove);
-    PlannedRun run = PlannedRun.of(basedOn("replay", Map.of(), directory, given), used);
-    return unused.isEmpty()
-        ? run
-        : withNotice(run, KeyEffects.notice(unused, "a trace is replayed in one phase, " + Phase.RUN));
+    return PlannedRun.of(basedOn("replay", Map.of(), directory, given), given);
   }
 
   private static ExperimentFile basedOn(
@@ -47,12 +36,6 @@ public final class AdHocExperiment {
     YamlValue root = with(PlannedRun.find(name, directory, given).document(), Map.of("group", NAME))
         .mapEntries((field, value) -> field.equals("settings") ? with(value, settings) : value);
     return ExperimentReader.read(root, _ -> {});
-  }
-
-  private static PlannedRun withNotice(PlannedRun run, String notice) {
-    ExperimentPlan plan = run.plan();
-    List<String> notices = Stream.concat(plan.notices().stream(), Stream.of(notice)).toList();
-    return new PlannedRun(plan.with(plan.experiment(), notices), run.given(), run.workloads());
   }
 
   /// Titles the plan of such an experiment by its settings, which a rerun may have changed.

@@ -53,7 +53,6 @@ class MethodChoiceTest {
     ExperimentPlan plan = plan(AdHocExperiment.NAME, spec, "workload.dataBytes", mb + "000000");
 
     assertThat(first(plan.withoutAgeing()).store().role()).isEqualTo(role);
-    assertThat(plan.cells()).noneMatch(cell -> cell.script().hasIdlePriority());
     assertThat(PlanText.lines(plan)).filteredOn(line -> line.matches("prepared stores: .*compared.*takes about.*"))
         .hasSize(role == StoreRole.OWN ? 0 : 1);
   }

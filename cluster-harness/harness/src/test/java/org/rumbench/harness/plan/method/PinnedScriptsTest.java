@@ -71,7 +71,6 @@ class PinnedScriptsTest {
     }
     parts.add(script.forcesFlushes() ? "forced flushes" : "");
     parts.add(script.jit().rehearsalSeconds() > 0 ? "JIT warm-up " + script.jit().rehearsalSeconds() + " s" : "");
-    parts.add(cell.script().hasIdlePriority() ? "idle priority" : "");
     parts.removeIf(String::isEmpty);
     return String.join("; ", parts);
   }
