@@ -1,22 +1,16 @@
 package org.rumbench.harness.targets;
 
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.simulation.SimCluster;
-import org.rumbench.storage.IoPurpose;
-import org.rumbench.storage.sim.Device;
-import org.rumbench.storage.sim.SimPageCache;
 
 /// Finds out what has limited a simulation since this object was made: the harness, a disk or an engine. One owner.
 public final class SimulatedLimits {
@@ -34,7 +28,7 @@ public final class SimulatedLimits {
   private final long startNanos;
   private final SortedMap<String, Long> cpuAtStartNanos;
   private final SortedMap<String, Long> linksAtStartNanos;
-  private final Map<String, Long> disksAtStartNanos;
+  private final DiskTime disksAtStart;
   private final Map<String, Long> stallsAtStartNanos;
   private final long waitAtStartNanos;
 
@@ -50,7 +44,7 @@ public final class SimulatedLimits {
     this.startNanos = cluster.runtime().nanos();
     this.cpuAtStartNanos = cluster.runtime().cpuNanos();
     this.linksAtStartNanos = cluster.network().busyNanos();
-    this.disksAtStartNanos = diskNanos();
+    this.disksAtStart = DiskTime.of(cluster.pageCaches());
     this.stallsAtStartNanos = stallNanos();
     this.waitAtStartNanos = target.compactionWaitNanos();
   }
@@ -84,7 +78,7 @@ public final class SimulatedLimits {
     String advice = isPaused ? "load more records" : "raise " + key;
     String reason = saturation.orElseGet(() -> String.format(Locale.ROOT,
         "%d requests in flight cap the throughput%s; %s", inFlight,
-        disksAtStartNanos.isEmpty() ? "" : ", with no disk over " + (int) Math.ceil(100 * diskShare()) + " % busy",
+        disksAtStart.diskCount() > 0 ? ", with no disk over " + (int) Math.ceil(100 * diskShare()) + " % busy" : "",
         hasRoom ? advice : "more would saturate the simulated CPU, so use the real clock"));
     Mark mark = new Mark(MarkKind.HARNESS_LIMIT, MarkCause.IDLE_STORE, "phase " + phase + ": " + reason).inPhase(phase);
     return Optional.of(hasRoom && !isPaused ? mark.withRemedy(key, DEEPER * inFlight) : mark);
@@ -101,19 +95,7 @@ public final class SimulatedLimits {
   }
 
   private double diskShare() {
-    return share(disksAtStartNanos, diskNanos());
-  }
-
-  /// What each disk has used of each of its two limits, as time at the full rate.
-  private Map<String, Long> diskNanos() {
-    Map<String, Long> used = new HashMap<>();
-    List<SimPageCache> caches = cluster.pageCaches();
-    for (int disk = 0; disk < caches.size(); disk++) {
-      Device device = caches.get(disk).device();
-      used.put("IOPS of " + disk, Stream.of(IoPurpose.values()).mapToLong(device::usedIopsNanos).sum());
-      used.put("bandwidth of " + disk, Stream.of(IoPurpose.values()).mapToLong(device::usedBandwidthNanos).sum());
-    }
-    return used;
+    return DiskTime.of(cluster.pageCaches()).since(disksAtStart).busiestNanos() / elapsedNanos();
   }
 
   /// For how long each node has stalled writes.

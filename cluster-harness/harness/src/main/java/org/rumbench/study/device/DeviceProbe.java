@@ -1,14 +1,13 @@
 package org.rumbench.study.device;
 
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.rumbench.analysis.metric.SimulatedDisks;
+import org.rumbench.harness.targets.DiskTime;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.harness.targets.SimulatedLimits;
 import org.rumbench.storage.IoPurpose;
@@ -39,9 +38,9 @@ final class DeviceProbe implements Probe {
   private List<String> livesBefore = List.of();
   /// All that were seen, so that the sums keep the work of a disk that is lost.
   private final Set<SimPageCache> caches = new LinkedHashSet<>();
-  private final Map<Device, DeviceUsage> sampled = new LinkedHashMap<>();
-  private final Map<Device, DeviceUsage> usageBefore = new LinkedHashMap<>();
-  private final Map<Device, DeviceUsage> backgroundBefore = new LinkedHashMap<>();
+  private DiskTime sampled = DiskTime.NONE;
+  private DiskTime usageBefore = DiskTime.NONE;
+  private DiskTime backgroundBefore = DiskTime.NONE;
   private Optional<SimulatedLimits> limits = Optional.empty();
   private long sampleNanos;
   private long deviceNanos;
@@ -58,10 +57,8 @@ final class DeviceProbe implements Probe {
     List<NodeSample> nodes = context.target().sample();
     before = counters(nodes);
     livesBefore = lives(nodes);
-    for (Device device : sampled.keySet()) {
-      usageBefore.put(device, DeviceUsage.of(device));
-      backgroundBefore.put(device, DeviceUsage.withoutClientReads(device));
-    }
+    usageBefore = sampled;
+    backgroundBefore = background();
     limits = SimulatedLimits.watch(context.target());
     deviceNanos = 0;
     peakShare = Double.NaN;
@@ -78,14 +75,18 @@ final class DeviceProbe implements Probe {
     for (SimPageCache cache : context.target().pageCaches()) {
       caches.add(cache);
       deviceNanos += elapsedNanos;
-      DeviceUsage usage = DeviceUsage.of(cache.device());
-      DeviceUsage earlier = Objects.requireNonNullElse(sampled.put(cache.device(), usage), DeviceUsage.NONE);
-      if (elapsedNanos >= MIN_PEAK_NANOS) {
-        // A request counts whole in one interval, and a burst exceeds the limit.
-        double share = Math.min(1, (double) usage.nanosSince(earlier) / elapsedNanos);
-        peakShare = peakShare > share ? peakShare : share;
-      }
     }
+    DiskTime earlier = sampled;
+    sampled = DiskTime.of(List.copyOf(caches));
+    if (elapsedNanos >= MIN_PEAK_NANOS && !caches.isEmpty()) {
+      // A request counts whole in one interval, and a burst exceeds the limit.
+      double share = Math.min(1, sampled.since(earlier).busiestNanos() / elapsedNanos);
+      peakShare = peakShare > share ? peakShare : share;
+    }
+  }
+
+  private DiskTime background() {
+    return DiskTime.of(List.copyOf(caches), purpose -> purpose.kind() != IoPurpose.Kind.READ);
   }
 
   @Override
@@ -108,15 +109,9 @@ final class DeviceProbe implements Probe {
   }
 
   private void recordUsage(String prefix) {
-    long usedNanos = 0;
-    long backgroundNanos = 0;
-    for (Device device : sampled.keySet()) {
-      usedNanos += DeviceUsage.of(device).nanosSince(usageBefore.getOrDefault(device, DeviceUsage.NONE));
-      backgroundNanos +=
-          DeviceUsage.withoutClientReads(device).nanosSince(backgroundBefore.getOrDefault(device, DeviceUsage.NONE));
-    }
-    observations.put(prefix + BUSY_NANOS, (double) usedNanos);
-    observations.put(prefix + CLIENT_NANOS, (double) (usedNanos - backgroundNanos));
+    double usedNanos = sampled.since(usageBefore).totalNanos();
+    observations.put(prefix + BUSY_NANOS, usedNanos);
+    observations.put(prefix + CLIENT_NANOS, usedNanos - background().since(backgroundBefore).totalNanos());
   }
 
   private static List<String> lives(List<NodeSample> nodes) {
@@ -127,7 +122,8 @@ final class DeviceProbe implements Probe {
     Map<String, Long> sums = new TreeMap<>();
     sums.put(GETS, nodes.stream().mapToLong(node -> node.metrics().reads().pointReads()).sum());
     sums.put(THROTTLED, caches.stream().mapToLong(SimPageCache::throttledAppends).sum());
-    for (Device device : sampled.keySet()) {
+    for (SimPageCache cache : caches) {
+      Device device = cache.device();
       sums.merge(READS, device.reads(IoPurpose.USER_READ), Long::sum);
       sums.merge(READ_BYTES, device.readBytes(IoPurpose.USER_READ), Long::sum);
     }

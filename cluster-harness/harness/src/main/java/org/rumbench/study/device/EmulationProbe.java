@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.machine.EmulatedDisks;
 import org.rumbench.harness.machine.EmulatedDisks.Counter;
+import org.rumbench.harness.targets.DiskTime;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;
@@ -34,7 +34,7 @@ final class EmulationProbe implements Probe {
   private Sample before;
   private Optional<String> bypass = Optional.empty();
 
-  private record Sample(long nanos, List<DeviceUsage> usages, EmulationAudit counts) {}
+  private record Sample(long nanos, DiskTime used, EmulationAudit counts) {}
 
   EmulationProbe(StudyContext context, EmulatedDisks disks) {
     this.context = context;
@@ -53,11 +53,9 @@ final class EmulationProbe implements Probe {
   public void afterPhase(PhaseResult result) {
     String phase = result.phase().name();
     Sample after = sample();
-    int count = after.usages.size();
-    long busyNanos =
-        IntStream.range(0, count).mapToLong(disk -> after.usages.get(disk).nanosSince(before.usages.get(disk))).sum();
+    int count = after.used.diskCount();
     long diskNanos = count * (after.nanos - before.nanos);
-    observations.put(phase + "." + DeviceProbe.BUSY_NANOS, (double) busyNanos);
+    observations.put(phase + "." + DeviceProbe.BUSY_NANOS, after.used.since(before.used).totalNanos());
     observations.put(phase + "." + DeviceProbe.DEVICE_NANOS, (double) diskNanos);
     after.counts.since(before.counts).slowHost(diskNanos).ifPresent(reason -> marks.add(
         new Mark(MarkKind.DISTURBED, MarkCause.SLOW_HOST, "phase " + phase + ": " + reason).inPhase(phase)));
@@ -66,10 +64,10 @@ final class EmulationProbe implements Probe {
   }
 
   private Sample sample() {
-    List<DeviceUsage> usages = DeviceUsage.of(disks);
+    DiskTime used = DiskTime.of(disks);
     List<LedgerSnapshot.Row> rows =
         context.target().sample().stream().flatMap(node -> node.ledger().rows().stream()).toList();
-    return new Sample(context.time().loop().nanos(), usages, new EmulationAudit(
+    return new Sample(context.time().loop().nanos(), used, new EmulationAudit(
         Stream.of(Counter.values()).collect(Collectors.toMap(counter -> counter, disks::total)),
         rows.stream().mapToLong(LedgerSnapshot.Row::requestedBytes).sum(),
         rows.stream().mapToLong(LedgerSnapshot.Row::issuedBytes).sum()));

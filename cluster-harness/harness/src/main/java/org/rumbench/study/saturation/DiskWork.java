@@ -1,6 +1,8 @@
 package org.rumbench.study.saturation;
 
 import java.util.List;
+import org.rumbench.harness.machine.EmulatedDisks;
+import org.rumbench.harness.targets.DiskTime;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.sim.SimPageCache;
 
@@ -18,14 +20,19 @@ record DiskWork(double operations, DiskTime gets, DiskTime scans, DiskTime write
         DiskTime.of(disks, purpose -> purpose != IoPurpose.USER_READ && purpose != IoPurpose.SCAN));
   }
 
+  /// The same for emulated disks, which do not know the purpose of a request.
+  static DiskWork of(EmulatedDisks disks, double operations) {
+    return new DiskWork(operations, DiskTime.NONE, DiskTime.NONE, DiskTime.of(disks));
+  }
+
   DiskWork plus(DiskWork other) {
     return new DiskWork(
         operations + other.operations, gets.plus(other.gets), scans.plus(other.scans), writes.plus(other.writes));
   }
 
   DiskWork since(DiskWork earlier) {
-    return new DiskWork(operations - earlier.operations, gets.minus(earlier.gets), scans.minus(earlier.scans),
-        writes.minus(earlier.writes));
+    return new DiskWork(operations - earlier.operations, gets.since(earlier.gets), scans.since(earlier.scans),
+        writes.since(earlier.writes));
   }
 
   /// The same time, for another number of operations.
@@ -38,8 +45,12 @@ record DiskWork(double operations, DiskTime gets, DiskTime scans, DiskTime write
     return new DiskWork(1, gets.times(1 / operations), scans.times(1 / operations), writes.times(1 / operations));
   }
 
-  /// The rate of such operations that keeps the busiest disk fully busy.
+  DiskTime all() {
+    return gets.plus(scans).plus(writes);
+  }
+
+  /// The rate of such operations that keeps the busiest disk fully busy; infinite if they take no disk time.
   double operationsPerSecond() {
-    return operations * gets.plus(scans).plus(writes).perSecond();
+    return operations * (1e9 / all().busiestNanos());
   }
 }

@@ -18,11 +18,6 @@ import org.rumbench.study.StudyContext;
 /// Replaces the closed loops of a simulation by the load that would keep its busiest disk fully busy. A closed loop
 /// builds up a compaction backlog, and so measures a store that writes less and takes more space.
 public final class SaturationStudy implements Study {
-  /// On a fuller disk, a design keeps more garbage and so writes less.
-  static final double MAX_UTILISATION = 0.97;
-  /// The simulated CPU saturates above this rate of gets, before a fast disk does, or one that caches spare.
-  static final double MAX_BASE_RATE = 40_000;
-
   @Override
   public String name() {
     return Saturation.STUDY;

@@ -2,6 +2,7 @@ package org.rumbench.study.ladder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -23,6 +25,7 @@ import org.rumbench.analysis.answer.RunAnswer;
 import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.warning.Absence;
 import org.rumbench.analysis.warning.MissingValue;
@@ -129,10 +132,15 @@ class TailLatencyTest {
     Map<String, String> given = new TreeMap<>(Map.of("points", "default", "cluster.nodes", "1",
         "workload.overwrites", "0.5", "workload.preconditioning", "1"));
     Stream.of(arguments.split(" ", -1)).map(each -> each.split("=", 2)).forEach(each -> given.put(each[0], each[1]));
+    return run("tail-latency", given, directory);
+  }
+
+  private static StoredRun run(String experiment, Map<String, String> given, Path directory)
+      throws IOException, InterruptedException {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     PrintStream terminal = new PrintStream(output, true, StandardCharsets.UTF_8);
     Path out = directory.resolve("run");
-    assertThat(new ExperimentRun(new Home(Path.of("../..")), "test", terminal).run("tail-latency", given, out))
+    assertThat(new ExperimentRun(new Home(Path.of("../..")), "test", terminal).run(experiment, given, out))
         .as("%s", output).isZero();
     StoredRun run = RunStore.load(out);
     assertThat(Studies.verify(run.record())).isEmpty();
@@ -169,7 +177,7 @@ class TailLatencyTest {
     assertThat(RunText.firstScreen(AnsweredRun.of(run)))
         .containsPattern("limited by(?s).*\nbitcask .* (bandwidth|IOPS) ");
     assertThat(run.directory().resolve("report.html")).content()
-        .contains("<option value=\"0\">READ, response time, latency phase", "the offered rate over the disk");
+        .contains("<option value=\"0\">READ, response time, latency phase", "keep the disk fully busy");
   }
 
   @Test
@@ -203,6 +211,33 @@ class TailLatencyTest {
 
     assertThat(run.record().cells().getFirst().phase("run").orElseThrow().isOverloaded()).isFalse();
     assertThat(utilisation(run, "run")).isBetween(0.4, 0.9);
+  }
+
+  /// A step meets one shape of the tree, and the scans of a size-tiered tree differ between its shapes.
+  @Test
+  @Tag("deep")
+  void aLadderHasTheSaturationThroughputOfAPlainRunOverAllShapes(@TempDir Path directory) throws Exception {
+    Path file = Files.writeString(directory.resolve("scans.yaml"), """
+        designs: [size-tiered]
+        settings:
+          target: simulated
+          device: cloud
+          device.directReads: true
+          device.scaleBurst: true
+          cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}
+          workload: {spec: e, records: 3000, ageing: 3}
+          memory.budgetMiB: 1
+        phases: [{name: run, rate: 100, seconds: 8}]
+        points:
+          ladder: {settings: {ladder: {target: 20ms, fitDevice: true}}}
+          plain: {settings: {saturation: true}}
+        """);
+    StoredRun run = run(file.toString(), Map.of(), directory);
+    List<CellSummary> points = CellSummary.of(run.record());
+
+    assertThat(points.getFirst().median(LadderStudy.DISK_LOAD))
+        .isEqualTo(points.getLast().median(Saturation.OF_RUN))
+        .isNotCloseTo(100 / utilisation(run, "run"), withinPercentage(5));
   }
 
   @Test

@@ -105,8 +105,7 @@ final class TableNotes {
       notes.add(RateBounds.NOTE);
     }
     if (metrics.stream().anyMatch(metric -> metric.key().equals(LoadInterval.KEY))) {
-      notes.add("The saturation throughput estimates the request rate that would keep the disk fully busy: the offered "
-          + "rate over the disk's utilisation.");
+      notes.add("The saturation throughput estimates the request rate that would keep the disk fully busy.");
     }
     if (metrics.stream().anyMatch(Saturation::includes)) {
       notes.add("Throughput is the rate that keeps the disk busy.");

@@ -75,7 +75,7 @@ public record Margin(double fraction, double negligible) {
   private static double ofTimedScans(Metric metric, List<CellSummary> pair) {
     boolean hasOneShape = pair.stream().anyMatch(each -> AgedStore.scanCycles(each.shown()).isPresent()
         || (AgedStore.isPrepared(each.shown()) && each.onlyScans()));
-    return hasOneShape && !Saturation.includes(metric) ? 1 : 0;
+    return hasOneShape && !Saturation.includes(metric) && metric.family() != MetricFamily.DISK_LOAD ? 1 : 0;
   }
 
   private static double ofCount(Metric metric, List<CellSummary> pair) {
@@ -92,7 +92,8 @@ public record Margin(double fraction, double negligible) {
     }
     PairedFigure figure = metric.pairedFigure().orElse(null);
     if (figure == null) {
-      return metric.family() == MetricFamily.SATURATION ? ofThroughput(pair) : ofFamily(metric, pair);
+      boolean isSaturation = metric.family() == MetricFamily.SATURATION || metric.family() == MetricFamily.DISK_LOAD;
+      return isSaturation ? ofThroughput(pair) : ofFamily(metric, pair);
     }
     return switch (figure.statistic()) {
       case THROUGHPUT -> ofThroughput(pair);
