@@ -17,7 +17,7 @@ import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.LoadInterval;
 import org.rumbench.analysis.metric.Metric;
-import org.rumbench.analysis.metric.PreparedMetrics;
+import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.analysis.warning.RunWarnings;
 import org.rumbench.analysis.warning.Warning;
 import org.rumbench.report.draw.AnswerPicture;
@@ -109,7 +109,7 @@ final class AnswerSection {
           picture(cards, answer), cards.table());
     }
     if (cards.cards().size() > 1 && isScoreboard(cards)) {
-      List<String> notes = List.of(PreparedMetrics.sentence(view.run()).strip(), Warning.line(answer.warnings()));
+      List<String> notes = List.of(Ageings.sentence(view.run()).strip(), Warning.line(answer.warnings()));
       view.figures().keep("scoreboard", question, ofCards, COLUMN_WIDTH, List.of(), width -> screen(view, heading,
           part(List.of(), answer.sentences(), notes, picture(cards, answer).draw(width - 2 * MARGIN))), cards.table());
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.rumbench.analysis.answer.Subtitle;
 import org.rumbench.analysis.metric.CellSummary;
-import org.rumbench.analysis.metric.PreparedMetrics;
+import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.analysis.statistics.MedianInterval;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
@@ -37,7 +37,7 @@ final class Conditions {
       return "";
     }
     return cells.stream().anyMatch(AgedStore::isAgeing)
-        ? PreparedMetrics.sentence(run)
+        ? Ageings.sentence(run)
         : " The replicas started from a store that overwrites had aged.";
   }
 

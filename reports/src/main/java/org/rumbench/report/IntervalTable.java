@@ -1,11 +1,13 @@
 package org.rumbench.report;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
@@ -18,9 +20,9 @@ final class IntervalTable {
   /// Empty if no cell has one.
   static String html(View view) {
     List<Metric> metrics = Intervals.METRICS.stream()
-        .filter(metric -> !metric.equals(Metric.CLUSTER_WRITE) && !metric.equals(Metric.REQUEST_FILE_READS))
-        .map(metric -> SimulatedDisks.shown(view.run(), metric))
-        .filter(metric -> view.summaries().stream().anyMatch(each -> Intervals.of(metric, each.shown()).isPresent()))
+        .filter(metric -> !metric.equals(Metric.CLUSTER_WRITE) && metric.family() != MetricFamily.REQUEST_READS)
+        .map(metric -> SimulatedDisks.shown(view.run(), metric)).distinct()
+        .filter(metric -> view.summaries().stream().anyMatch(each -> interval(metric, each).isPresent()))
         .toList();
     if (metrics.isEmpty()) {
       return "";
@@ -31,10 +33,14 @@ final class IntervalTable {
         "Steady state, with 99 % confidence intervals" + repeat, Stream.concat(Stream.of("design"), headings).toList());
     for (CellSummary summary : view.summaries()) {
       table.row(summary.name(), metrics.stream()
-          .map(metric -> Intervals.of(metric, summary.shown()).map(IntervalTable::text).orElse("–"))
+          .map(metric -> interval(metric, summary).map(IntervalTable::text).orElse("–"))
           .toList());
     }
     return table.html();
+  }
+
+  private static Optional<BlockInterval> interval(Metric metric, CellSummary summary) {
+    return Intervals.of(metric, summary.source(metric).shown());
   }
 
   private static String text(BlockInterval interval) {

@@ -74,7 +74,8 @@ record SweepCurve(
           Optional<CellSummary> summary = view.summaries().stream()
               .filter(each -> each.design().equals(design) && each.sweep().equals(point)).findFirst();
           double x = quantities.map(axis -> axis.at(value)).orElse((double) values.indexOf(value));
-          OptionalDouble forecast = summary.map(each -> metric.forecast(each.shown())).orElse(OptionalDouble.empty());
+          OptionalDouble forecast =
+            summary.map(each -> metric.forecast(each.source(metric).shown())).orElse(OptionalDouble.empty());
           if (forecast.isPresent()) {
             table.row(name + FORECAST, List.of(value, Text.number(forecast.getAsDouble()), "–", "–", "–"));
           }

@@ -1,7 +1,6 @@
 package org.rumbench.analysis.answer;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -13,22 +12,27 @@ import org.rumbench.analysis.metric.MetricFamily.Trait;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
-import org.rumbench.result.PreparedStart;
 
 /// Chooses the points at which a table of workloads shows a metric, so that no row copies another or depends on chance.
 ///
 /// @param points the designs at each point, without those that only load
 record DistinctRows(List<List<CellSummary>> points) {
-  /// A row: its name, the point that has its values, and the one in whose place it stands.
-  record Pick(String name, List<CellSummary> point, List<CellSummary> place) {
+  /// A row: its name, and the point that has its values.
+  record Pick(String name, List<CellSummary> point) {
     Pick(List<CellSummary> point) {
-      this(point.getFirst().pointName(), point, point);
+      this(point.getFirst().pointName(), point);
     }
   }
 
-  /// Every point.
-  List<Pick> all() {
-    return points.stream().map(Pick::new).toList();
+  /// Every point, but a value that an ageing shares with its clones only once.
+  List<Pick> all(Metric metric) {
+    return points.stream().filter(point -> point.stream().noneMatch(each -> isCopy(metric, each))).map(Pick::new)
+        .toList();
+  }
+
+  /// Scans stand under the name of their workload, and the rest under that of the ageing.
+  private static boolean isCopy(Metric metric, CellSummary summary) {
+    return metric.family().isOfScans(summary.shown()) ? summary.isAgeing() : !summary.source(metric).equals(summary);
   }
 
   /// The rows of a metric; every point if the run lacks those that would stand for the others.
@@ -39,17 +43,18 @@ record DistinctRows(List<List<CellSummary>> points) {
     } else if (metric.family() == MetricFamily.REQUEST_READS) {
       picks = reads();
     } else if (metric.isLatency()) {
-      picks = where(cell -> !AgedStore.isAgeing(cell) && !(writes(cell) && AgedStore.hardlyWritesInRun(cell)));
+      picks = where(cell -> !(writes(cell) && AgedStore.hardlyWritesInRun(cell)));
     } else {
-      picks = all();
+      picks = all(metric);
     }
-    return picks.isEmpty() ? all() : picks;
+    return picks.isEmpty() ? all(metric) : picks;
   }
 
   /// Each ageing stands for the updates of its clones, and the first other point that updates stands for the rest.
   private List<Pick> updates() {
+    List<Pick> unsynced = where(cell -> updates(cell) && !isSynced(cell));
     Stream<Pick> ofAgeings = where(AgedStore::isAgeing).stream().map(ageing ->
-        named(ageing, where(cell -> updates(cell) && !isSynced(cell) && startsFrom(cell, ageing))));
+        named(ageing, unsynced.stream().filter(clones -> startsFrom(clones, ageing)).toList()));
     List<Pick> own = where(cell -> updates(cell) && !isSynced(cell) && !AgedStore.isPrepared(cell));
     return Stream.of(ofAgeings, own.stream().limit(1).map(first -> named(first, own)),
             where(cell -> updates(cell) && isSynced(cell) && !AgedStore.isPrepared(cell)).stream())
@@ -59,18 +64,14 @@ record DistinctRows(List<List<CellSummary>> points) {
   private static Pick named(Pick source, List<Pick> workloads) {
     return workloads.isEmpty() ? source : new Pick(workloads.stream()
         .map(each -> each.name.replaceFirst("^YCSB ", ""))
-        .collect(Collectors.joining(", ", "Updates (", ")")), source.point, source.point);
+        .collect(Collectors.joining(", ", "Updates (", ")")), source.point);
   }
 
-  /// The gets of a workload that only reads, and the scans of an ageing, which cover every shape of a tree.
+  /// The gets of a workload that only reads, and the scans of each workload that has them.
   private List<Pick> reads() {
     List<Pick> ofGets = where(cell -> has(cell, "READ", "READ_MODIFY_WRITE"));
     List<Pick> alone = where(cell -> has(cell, "READ") && !writes(cell));
-    Stream<Pick> ofScans = where(cell -> has(cell, "SCAN")).stream().map(own -> where(AgedStore::isAgeing).stream()
-        .filter(ageing -> complete(own.point).anyMatch(cell -> startsFrom(cell, ageing)))
-        .filter(ageing -> ageing.point.stream().anyMatch(CellSummary::onlyScans))
-        .map(ageing -> new Pick(own.name, ageing.point, own.point))
-        .findFirst().orElse(own));
+    Stream<Pick> ofScans = where(cell -> has(cell, "SCAN")).stream();
     return Stream.concat((alone.isEmpty() ? ofGets : alone).stream(), ofScans).distinct().toList();
   }
 
@@ -82,10 +83,8 @@ record DistinctRows(List<List<CellSummary>> points) {
     return point.stream().map(CellSummary::shown).filter(Cell::isComplete);
   }
 
-  private static boolean startsFrom(Cell cell, Pick ageing) {
-    return Optional.ofNullable(cell.workload().prepared()).map(PreparedStart::ageingCell)
-        .filter(id -> ageing.point.stream().flatMap(each -> each.cells().stream()).map(Cell::id).anyMatch(id::equals))
-        .isPresent();
+  private static boolean startsFrom(Pick clones, Pick ageing) {
+    return clones.point.stream().anyMatch(clone -> ageing.point.stream().anyMatch(clone::startsFrom));
   }
 
   private static boolean updates(Cell cell) {

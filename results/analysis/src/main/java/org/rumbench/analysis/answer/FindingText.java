@@ -30,7 +30,6 @@ import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.PointLabels;
-import org.rumbench.analysis.metric.PreparedMetrics;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.analysis.verdict.PairVerdict;
@@ -38,7 +37,6 @@ import org.rumbench.analysis.verdict.PairVerdict.Outcome;
 import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.analysis.verdict.SweepCurves;
-import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunRecord;
 
@@ -169,7 +167,7 @@ final class FindingText {
     SweepCurves sweep = finding.sweep();
     List<String> clauses = new ArrayList<>();
     List<Metric> compared = finding.compared();
-    List<CellSummary> span = finding.pairs().isEmpty() ? rivals.summaries() : sides(finding.pairs());
+    List<CellSummary> span = finding.pairs().isEmpty() ? rivals.workloads() : sides(finding.pairs());
     if (!compared.isEmpty()) {
       String what = sweep != null ? "change" : finding.isOfBaselines() ? "difference from the baseline" : "difference";
       boolean isPartial = compared.stream().anyMatch(metric -> isPartial(finding, metric, span));
@@ -192,7 +190,7 @@ final class FindingText {
 
   /// Limits a claim on a span if a design has a point there that was not compared; else empty.
   String whereCompared(SweepCurves sweep, List<CellSummary> span, List<CellSummary> compared) {
-    boolean isWhole = rivals.summaries().stream()
+    boolean isWhole = rivals.workloads().stream()
         .filter(each -> !InapplicableDesigns.includes(each) && sweep.isWithin(each, span))
         .allMatch(own -> compared.stream().anyMatch(each -> each.name().equals(own.name())));
     return isWhole ? "" : WHERE_COMPARED;
@@ -208,12 +206,9 @@ final class FindingText {
 
   /// Where these values lie, after a space; empty if the run is finished and has one point.
   private String place(Metric metric, List<CellSummary> values) {
-    if (values.stream().allMatch(each -> AgedStore.isAgeing(each.shown()))) {
-      return PreparedMetrics.isAnsweredByAgeing(metric, rivals.summaries()) ? "" : " under overwrites";
-    }
     boolean isFinished = Unfinished.of(run).isEmpty() && run.cells().stream().allMatch(Cell::isFinished);
     if (rivals.points().size() > 1) {
-      return " " + SweepCurves.place(run, values, rivals.summaries(), isFinished);
+      return " " + SweepCurves.place(run, values, rivals.workloads(), isFinished);
     }
     String point = values.getFirst().pointName();
     return isFinished || point.isEmpty() ? "" : " " + PointLabels.phrase(point);

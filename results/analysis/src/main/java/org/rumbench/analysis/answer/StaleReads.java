@@ -33,7 +33,7 @@ final class StaleReads {
   /// unless every design has a value at every point, and the verdicts tell the stalest point from those without any.
   static List<Finding> findings(Rivals rivals, List<Metric> costs) {
     List<List<CellSummary>> points = rivals.points();
-    boolean isWhole = rivals.measured(STALE).size() == rivals.summaries().size()
+    boolean isWhole = rivals.measured(STALE).size() == rivals.workloads().size()
         && points.stream().map(StaleReads::designs).distinct().count() == 1;
     if (!isWhole) {
       return List.of();

@@ -39,10 +39,9 @@ public record Value(
 
   /// The value of a design among its rivals.
   public static Value of(Rivals rivals, Metric metric, CellSummary own) {
-    CellSummary source = rivals.source(metric, own);
-    Value alone = alone(metric, source);
-    return new Value(metric, own.pointName(), own.design(), alone.estimate, rivals.placing(metric, source),
-        rivals.verdicts(metric, source), alone.warnings, alone.absence, alone.repeats, rivals.hasBaselines());
+    Value alone = alone(metric, own);
+    return new Value(metric, own.pointName(), own.design(), alone.estimate, rivals.placing(metric, own),
+        rivals.verdicts(metric, own), alone.warnings, alone.absence, alone.repeats, rivals.hasBaselines());
   }
 
   /// The same among the summaries of a point, which has this `name`.

@@ -1,6 +1,7 @@
 package org.rumbench.analysis.answer;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -85,8 +86,8 @@ final class WorkloadTable {
   /// Whether the run has several workloads, and no two points with the same workload and durability. The load alone
   /// counts as a workload, and the ageing of a prepared store as no point.
   static boolean fits(RunRecord run) {
-    List<Cell> points = Groups.grouped(run.cells().stream().filter(Cell::isComplete).toList(), Cell::pointName)
-        .values().stream().map(List::getFirst).filter(cell -> !isAgeing(run, cell)).toList();
+    List<Cell> complete = CellSummary.ofWorkloads(run).stream().flatMap(each -> each.measured().stream()).toList();
+    List<Cell> points = Groups.grouped(complete, Cell::pointName).values().stream().map(List::getFirst).toList();
     // An ageing has the load, and so is a second workload if every quantity has its row.
     boolean hasAgeing = run.experiment().hasDistinctRows() && run.cells().stream().anyMatch(AgedStore::isPrepared);
     return (hasAgeing || points.stream().map(WorkloadTable::workload).distinct().count() > 1)
@@ -114,10 +115,6 @@ final class WorkloadTable {
 
   static boolean isOfLoad(Metric metric) {
     return OF_LOAD.containsValue(metric) || Saturation.of(Metric.LOAD_THROUGHPUT).equals(metric);
-  }
-
-  private static boolean isAgeing(RunRecord run, Cell cell) {
-    return AgedStore.isAgeing(cell) && run.cells().stream().anyMatch(AgedStore::isPrepared);
   }
 
   private List<Metric> metrics() {
@@ -152,22 +149,24 @@ final class WorkloadTable {
   private List<Row> rows(Section section) {
     List<Metric> metrics = section.metrics.stream().map(WorkloadTable::ofClosedLoop).toList();
     List<Metric> ofLoad = metrics.stream().filter(OF_LOAD::containsKey).map(OF_LOAD::get).toList();
-    Map<Boolean, List<List<CellSummary>>> byLoad = rivals.points().stream()
+    Collection<List<CellSummary>> points = Groups.grouped(rivals.summaries(), CellSummary::pointName).values();
+    Map<Boolean, List<List<CellSummary>>> byLoad = points.stream()
         .collect(Collectors.partitioningBy(point -> point.stream().anyMatch(each -> isLoadAlone(each.shown()))));
     DistinctRows choice = new DistinctRows(byLoad.getOrDefault(false, List.of()));
-    List<Pick> picks = run.experiment().hasDistinctRows() ? choice.of(metrics.getFirst()) : choice.all();
+    Metric first = metrics.getFirst();
+    List<Pick> picks = run.experiment().hasDistinctRows() ? choice.of(first) : choice.all(first);
     boolean hasLoad = !byLoad.getOrDefault(true, List.of()).isEmpty();
     List<Row> rows = new ArrayList<>();
-    for (List<CellSummary> point : rivals.points()) {
+    for (List<CellSummary> point : points) {
       if (byLoad.getOrDefault(true, List.of()).contains(point)) {
         row(section, new Pick(point), atPoint(point, ofLoad)).ifPresent(rows::add);
-      } else if (!hasLoad && point.stream().anyMatch(each -> isAgeing(run, each.shown()))) {
+      } else if (!hasLoad && point.getFirst().isAgeing()) {
         // A prepared store was loaded before it was aged, but the throughput of one node is not the cluster's.
         List<Metric> shown =
             atPoint(point, ofLoad).stream().filter(each -> !each.equals(Metric.LOAD_THROUGHPUT)).toList();
-        row(section, new Pick(LOAD, point, point), shown).ifPresent(rows::add);
+        row(section, new Pick(LOAD, point), shown).ifPresent(rows::add);
       }
-      picks.stream().filter(pick -> pick.place().equals(point))
+      picks.stream().filter(pick -> pick.point().equals(point))
           .forEach(pick -> row(section, pick, atPoint(pick.point(), metrics)).ifPresent(rows::add));
     }
     return rows;
@@ -204,15 +203,13 @@ final class WorkloadTable {
     return Optional.of(new Row(section.title, name + qualifier, "", fields, ""));
   }
 
-  /// A design that cannot run a workload says so, also where its ageing has the values of the others.
   private Value value(Metric metric, String design, Pick pick) {
     Value own = Value.of(rivals, metric, design, pick.point(), pick.name());
     if (metric.equals(Metric.MEMORY_PER_KEY) && own.isPresent() && run.experiment().hasDistinctRows()
         && Footprint.cachesItsTree(BaseDesign.of(design, run.provenance().configuration()))) {
       return Value.absent(metric, pick.name(), design, Absence.CACHED_TREE);
     }
-    return own.isPresent() ? own : Optional.of(Value.of(rivals, metric, design, pick.place(), pick.name()))
-        .filter(value -> !value.isPresent()).orElse(own);
+    return own;
   }
 
   /// Says that the reads are scans, and at which rate a latency was measured.

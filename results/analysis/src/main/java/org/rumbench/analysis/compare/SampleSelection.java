@@ -22,12 +22,16 @@ import org.rumbench.result.MarkKind;
 
 /// Selects the repeats of two runs on which the verdict on a metric may rest.
 ///
-/// @param point  a design at one sweep point in both runs
+/// @param point  a design at one sweep point in both runs; it keeps the cells that measured the metric
 /// @param metric the metric
 record SampleSelection(PointPair point, Metric metric) {
   static final String OTHER_METHOD = "the methods differ: measure the base again";
 
   private static final double LEAST_SECONDS = 0.05;
+
+  SampleSelection {
+    point = new PointPair(point.base().source(metric), point.candidate().source(metric));
+  }
 
   /// The samples; empty if neither run has the metric at this point, or if one ran side by side and so cannot.
   Optional<FigurePair> pair() {

@@ -28,6 +28,7 @@ import org.rumbench.result.RunRecord;
 /// The repeats of one design at one sweep point, as one row: a median with its interval for each headline metric.
 ///
 /// Only complete repeats enter the figures; for latencies, overloaded ones are left out as well.
+/// A clone of a prepared store answers with the values that [Ageings] gives it.
 /// It keeps each metric's values, which an answer and its report ask for many times. Any thread.
 public final class CellSummary {
   private final String design;
@@ -36,26 +37,29 @@ public final class CellSummary {
   private final List<Cell> cells;
   private final String pointName;
   private final Set<String> sharedDriftIds;
+  private final Ageings ageings;
   private final List<Cell> measured;
+  private final Map<Metric, CellSummary> sources = new ConcurrentHashMap<>();
   private final Map<Metric, Optional<Estimate>> estimates = new ConcurrentHashMap<>();
   private final Map<Metric, double[]> samples = new ConcurrentHashMap<>();
   private final Map<Metric, List<MarkKind>> warnings = new ConcurrentHashMap<>();
 
   private CellSummary(
       String design, String baseDesign, SortedMap<String, String> sweep, List<Cell> cells, String pointName,
-      Set<String> sharedDriftIds) {
+      Set<String> sharedDriftIds, Ageings ageings) {
     this.design = design;
     this.baseDesign = baseDesign;
     this.sweep = sweep;
     this.cells = List.copyOf(cells);
     this.pointName = pointName;
     this.sharedDriftIds = sharedDriftIds;
+    this.ageings = ageings;
     this.measured = Repeats.measured(cells);
   }
 
   /// A summary that knows no other cells of its run.
   public CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName) {
-    this(design, design, sweep, cells, pointName, Set.of());
+    this(design, design, sweep, cells, pointName, Set.of(), Ageings.NONE);
   }
 
   /// A summary whose point is named by its keys and values.
@@ -71,16 +75,43 @@ public final class CellSummary {
     }
     Map<SortedMap<String, String>, String> labels = PointLabels.of(run);
     Set<String> driftIds = SharedDrift.cellIds(run);
+    Ageings ageings = Ageings.of(run);
     return groups.values().stream().map(cells -> {
       Cell first = cells.getFirst();
       return new CellSummary(first.design(), BaseDesign.of(first.design(), run.provenance().configuration()),
-          first.sweep(), cells, labels.getOrDefault(first.sweep(), ""), driftIds);
+          first.sweep(), cells, labels.getOrDefault(first.sweep(), ""), driftIds, ageings);
     }).toList();
+  }
+
+  /// The summaries of a run without those that only aged a store for the others.
+  public static List<CellSummary> ofWorkloads(RunRecord run) {
+    return of(run).stream().filter(each -> !each.isAgeing()).toList();
+  }
+
+  /// Whether its point only aged stores for the other points of its run.
+  public boolean isAgeing() {
+    return ageings.isAt(sweep);
+  }
+
+  /// Whether its replicas started from the stores of that summary.
+  public boolean startsFrom(CellSummary ageing) {
+    return ageings.startOf(shown()).filter(ageing.cells::contains).isPresent();
+  }
+
+  /// This design at this point, with the cells that measured a metric for it: its own, or their ageings. Whatever
+  /// reads a metric from single cells takes them from here.
+  public CellSummary source(Metric metric) {
+    return sources.computeIfAbsent(metric, _ -> {
+      List<Cell> measuring = cells.stream().map(cell -> ageings.source(metric, cell)).toList();
+      return measuring.equals(cells)
+          ? this
+          : new CellSummary(design, baseDesign, sweep, measuring, pointName, sharedDriftIds, Ageings.NONE);
+    });
   }
 
   /// The same with only its [#shown] repeat, whose warnings alone then apply.
   public CellSummary shownRepeat() {
-    return new CellSummary(design, baseDesign, sweep, List.of(shown()), pointName, Set.of());
+    return new CellSummary(design, baseDesign, sweep, List.of(shown()), pointName, Set.of(), ageings);
   }
 
   public String design() {
@@ -129,7 +160,7 @@ public final class CellSummary {
   /// Returns the estimate of a metric, if any repeat that counts measured it.
   public Optional<Estimate> estimate(Metric metric) {
     return estimates.computeIfAbsent(metric,
-        _ -> Optional.of(values(cells, metric)).filter(values -> values.length > 0).map(metric::aggregate));
+        _ -> Optional.of(values(source(metric).cells, metric)).filter(all -> all.length > 0).map(metric::aggregate));
   }
 
   /// Returns the estimate of a study's metric.
@@ -175,15 +206,17 @@ public final class CellSummary {
 
   /// The warnings that affect a metric, on any repeat but the disturbed ones that others replace.
   public List<MarkKind> warnings(Metric metric) {
-    return warnings.computeIfAbsent(metric, _ -> Repeats.preferred(cells, metric).stream()
+    return warnings.computeIfAbsent(metric, _ -> Repeats.preferred(source(metric).cells, metric).stream()
         .flatMap(cell -> Warnings.on(cell, metric).stream()).distinct().toList());
   }
 
   /// The warnings that cast doubt on the estimate of a metric: those of the repeats in it, or of all if none counts.
   public List<MarkKind> doubts(Metric metric) {
-    List<Cell> counted = Repeats.counted(cells, metric);
+    List<Cell> repeats = source(metric).cells;
+    List<Cell> counted = Repeats.counted(repeats, metric);
     // Dropping overloaded repeats leaves the good ones, so overload taints the estimate too.
-    return Repeats.preferred(cells, metric).stream().filter(cell -> counted.isEmpty() || cell.isComplete() || counted.contains(cell))
+    return Repeats.preferred(repeats, metric).stream()
+        .filter(cell -> counted.isEmpty() || cell.isComplete() || counted.contains(cell))
         .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).distinct().toList();
   }
 
@@ -216,8 +249,8 @@ public final class CellSummary {
   /// Values of a metric over the repeats that count, for tests of significance; leaves out repeats that were spared
   /// work or slowed down.
   public double[] values(Metric metric) {
-    return samples.computeIfAbsent(metric, _ -> values(cells.stream().filter(Repeats::isLikeOthers).toList(), metric))
-        .clone();
+    return samples.computeIfAbsent(metric,
+        _ -> values(source(metric).cells.stream().filter(Repeats::isLikeOthers).toList(), metric)).clone();
   }
 
   @Override

@@ -3,7 +3,6 @@ package org.rumbench.analysis.metric;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.RunRecord;
@@ -49,9 +48,9 @@ public final class ClusterCosts {
   /// A metric stays if a point would lose its value, as a single engine or a prepared store would.
   private static Metric ofCluster(RunRecord run, Metric metric) {
     Metric ofCluster = BY_REPLICA_METRIC.getOrDefault(metric, metric);
-    List<Cell> measured =
-        run.cells().stream().filter(cell -> !AgedStore.isAgeing(cell) && metric.of(cell).isPresent()).toList();
-    boolean isKnown = !measured.isEmpty() && measured.stream().allMatch(cell -> ofCluster.of(cell).isPresent());
+    List<CellSummary> measured =
+        CellSummary.ofWorkloads(run).stream().filter(each -> each.estimate(metric).isPresent()).toList();
+    boolean isKnown = !measured.isEmpty() && measured.stream().allMatch(each -> each.estimate(ofCluster).isPresent());
     return isKnown ? ofCluster : metric;
   }
 

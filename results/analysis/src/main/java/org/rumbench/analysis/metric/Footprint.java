@@ -75,7 +75,7 @@ public final class Footprint {
   /// or a two-level index. No run records that, so it follows from the size: an index in memory has an entry for each
   /// key, or for each 4 KiB of data. An external engine does not say where its index is.
   public static boolean hasIndexInCache(CellSummary summary) {
-    return summary.measured().stream().filter(cell -> bytesPerKey(cell).isPresent())
+    return summary.source(Metric.MEMORY_PER_KEY).measured().stream().filter(cell -> bytesPerKey(cell).isPresent())
         .anyMatch(cell -> cell.hasMark(MarkKind.OWN_COUNTERS) || cachesItsTree(summary.baseDesign())
             || !hasWholeIndex(cell));
   }

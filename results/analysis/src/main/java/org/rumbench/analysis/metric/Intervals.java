@@ -15,7 +15,7 @@ public final class Intervals {
   /// The core metrics whose bounds are in `summary.csv`, in that order.
   public static final List<Metric> METRICS = List.of(
       Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.ENGINE_SPACE_MEAN, Metric.FILE_READS, Metric.REQUEST_FILE_READS,
-      Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99);
+      Metric.DISK_READS, Metric.REQUEST_DISK_READS, Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99);
 
   /// These have an interval too: that of the same metric of a replica, scaled.
   private static final List<Metric> SCALED = List.of(Metric.CLUSTER_SPACE_MEAN, Metric.CLUSTER_FILE_READS);

@@ -54,7 +54,7 @@ import org.rumbench.result.TableWrites;
 /// A metric: its definition, and how to read its value from a cell. The constants are the core metrics, which any cell
 /// may have; [MetricCatalogue] adds those of studies. Immutable. Metrics with equal keys and units are equal.
 public final class Metric {
-  /// In declaration order, which is the column order of `summary.csv`: add new ones at the end.
+  /// In declaration order, which is the column order of `summary.csv`.
   private static final List<Metric> CORE = new ArrayList<>();
 
   /// Closed-loop rate.
@@ -525,7 +525,7 @@ public final class Metric {
 
   /// Returns the value of a cell, empty where it was not measured.
   public OptionalDouble of(Cell cell) {
-    boolean isMissing = PreparedMetrics.isLeftToAgeing(this, cell) || isUncountedIn(cell) || isSpoiltIn(cell);
+    boolean isMissing = Ageings.isLeftToAgeing(this, cell) || isUncountedIn(cell) || isSpoiltIn(cell);
     return isMissing ? OptionalDouble.empty() : value.apply(cell);
   }
 

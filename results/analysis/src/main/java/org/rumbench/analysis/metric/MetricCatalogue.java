@@ -31,15 +31,11 @@ public final class MetricCatalogue {
   public static List<Metric> of(List<String> phases, List<Metric> ofStudies) {
     List<Metric> all = new ArrayList<>(Metric.core());
     List<String> named = phases.stream().filter(phase -> !phase.equals(Phase.MAX) && !phase.equals(Phase.RUN)).toList();
-    // Programs may read summary.csv by position, so the columns of named phases always follow the drain time.
-    all.addAll(all.indexOf(Metric.DRAIN_TIME) + 1, named.stream()
-        .flatMap(phase -> Metric.ofPhases().stream().map(metric -> metric.in(phase))).toList());
+    List<Metric> ofEachPhase = new ArrayList<>(Metric.ofPhases());
+    ofEachPhase.addAll(List.of(Metric.READ_SERVICE_P99, Metric.WRITE_SERVICE_P99));
+    named.forEach(phase -> ofEachPhase.forEach(metric -> all.add(metric.in(phase))));
     all.addAll(ofStudies);
     phases.forEach(phase -> all.addAll(PhaseBytes.in(phase)));
-    List<Metric> service = List.of(Metric.READ_SERVICE_P99, Metric.WRITE_SERVICE_P99, Metric.WRITE_SERVICE_P999);
-    all.removeAll(service);
-    all.addAll(service);
-    named.forEach(phase -> all.addAll(List.of(Metric.READ_SERVICE_P99.in(phase), Metric.WRITE_SERVICE_P99.in(phase))));
     return List.copyOf(all);
   }
 

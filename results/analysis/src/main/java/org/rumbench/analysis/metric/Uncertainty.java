@@ -14,7 +14,7 @@ public final class Uncertainty {
 
   /// The value with the ends of its repeats, or for one repeat with the interval that its cell has stored, if any.
   public static Optional<Estimate> of(Metric metric, CellSummary summary) {
-    return summary.estimate(metric).map(estimate -> Intervals.of(metric, summary.shown())
+    return summary.estimate(metric).map(estimate -> Intervals.of(metric, summary.source(metric).shown())
         .filter(_ -> summary.cells().size() == 1)
         .map(own -> new Estimate(estimate.median(), own.low(), own.high(), 1))
         .or(() -> RateBounds.of(metric, summary)

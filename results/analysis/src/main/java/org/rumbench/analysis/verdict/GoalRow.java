@@ -5,9 +5,9 @@ import static org.rumbench.analysis.verdict.BaselineRatio.refusal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
@@ -120,10 +121,10 @@ public record GoalRow(
     return cell.sweep().size() == 1 && cell.sweep().containsValue(point);
   }
 
-  /// Where it is asked: the goal's own point, else every one, since figures of different points are no repeats.
+  /// Where it is asked: the goal's own point, else every workload, since figures of different points are no repeats.
   private static Collection<SortedMap<String, String>> points(RunRecord run, Goal goal, String design) {
-    Set<SortedMap<String, String>> points = new LinkedHashSet<>(
-        run.cells().stream().filter(cell -> isOf(cell, goal, design)).map(Cell::sweep).toList());
+    List<SortedMap<String, String>> points = (goal.point() == null ? CellSummary.ofWorkloads(run) : CellSummary.of(run))
+        .stream().filter(each -> isOf(each.shown(), goal, design)).map(CellSummary::sweep).toList();
     return points.isEmpty() ? List.of(new TreeMap<>()) : points;
   }
 
@@ -132,16 +133,15 @@ public record GoalRow(
     Metric metric = MetricCatalogue.ofGoal(goal);
     List<MarkKind> leftOut = new ArrayList<>();
     List<Cell> counted = new ArrayList<>();
-    run.cells().stream().filter(cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep))
+    sources(run, metric, cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep))
         .forEach(cell -> refusal(cell, metric).ifPresentOrElse(leftOut::add, () -> counted.add(cell)));
+    List<Cell> references = sources(run, metric, each -> isReference(each, sweep, goal, reference));
     List<Double> own = new ArrayList<>();
     List<Double> other = new ArrayList<>();
     List<Cell> bases = new ArrayList<>();
     for (Cell cell : Repeats.withoutCopies(counted)) {
       metric.of(cell).ifPresent(own::add);
-      Optional<Cell> base = run.cells().stream()
-          .filter(each -> each.repeat() == cell.repeat() && isReference(each, cell, goal, reference))
-          .findFirst();
+      Optional<Cell> base = references.stream().filter(each -> each.repeat() == cell.repeat()).findFirst();
       if (goal.isRatio()) {
         base.flatMap(each -> refusal(each, metric)).ifPresent(leftOut::add);
       }
@@ -156,6 +156,12 @@ public record GoalRow(
         leftOut, Repeats.withoutCopies(counted).size() - own.size());
   }
 
+  /// The cells that measured a metric for the chosen ones.
+  private static List<Cell> sources(RunRecord run, Metric metric, Predicate<Cell> isChosen) {
+    Ageings ageings = Ageings.of(run);
+    return run.cells().stream().filter(isChosen).map(cell -> ageings.source(metric, cell)).toList();
+  }
+
   /// The row of a goal on the ratio of two that took turns. A disturbance meets both, so no repeat is left out for it.
   private static Optional<GoalRow> pairedRow(
       RunRecord run, Goal goal, String design, SortedMap<String, String> sweep, @Nullable String reference) {
@@ -163,7 +169,7 @@ public record GoalRow(
     List<CellSummary> summaries = goal.isRatio() ? CellSummary.of(run) : List.of();
     Optional<PairedRatio> paired = summaries.stream()
         .filter(own -> own.design().equals(design) && own.sweep().equals(sweep))
-        .flatMap(own -> summaries.stream().filter(other -> isReference(other.shown(), own.shown(), goal, reference))
+        .flatMap(own -> summaries.stream().filter(other -> isReference(other.shown(), sweep, goal, reference))
             .flatMap(other -> PairedRatio.of(metric, own, other).stream()))
         .findFirst();
     return paired.map(pair -> {
@@ -179,10 +185,10 @@ public record GoalRow(
     return goal.againstPoint() == null ? reference : reference + " at " + goal.againstPoint();
   }
 
-  private static boolean isReference(Cell other, Cell cell, Goal goal, @Nullable String reference) {
+  private static boolean isReference(Cell other, Map<String, String> sweep, Goal goal, @Nullable String reference) {
     String point = goal.againstPoint();
     return other.design().equals(reference)
-        && (point == null ? other.sweep().equals(cell.sweep()) : isAt(other, point));
+        && (point == null ? other.sweep().equals(sweep) : isAt(other, point));
   }
 
   private static @Nullable Estimate estimate(Metric metric, List<Double> values) {
@@ -262,10 +268,10 @@ public record GoalRow(
     Metric metric = MetricCatalogue.ofGoal(goal);
     String baseline = reference(goal, design, Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>()));
     Set<String> driftIds = SharedDrift.cellIds(run);
-    return Warnings.words(run.cells().stream().filter(cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep))
-        .flatMap(cell -> withReferences(metric, cell, driftIds,
-            run.cells().stream().filter(each -> goal.isRatio() && isReference(each, cell, goal, baseline))
-                .filter(each -> ratio == null || !ratio.isPaired() || each.repeat() == cell.repeat()).toList()))
+    List<Cell> references = sources(run, metric, each -> goal.isRatio() && isReference(each, sweep, goal, baseline));
+    return Warnings.words(sources(run, metric, cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep)).stream()
+        .flatMap(cell -> withReferences(metric, cell, driftIds, references.stream()
+            .filter(each -> ratio == null || !ratio.isPaired() || each.repeat() == cell.repeat()).toList()))
         .filter(cell -> judged() != null && refusal(cell, metric)
             .filter(kind -> kind != MarkKind.DISTURBED || ratio == null || !ratio.isPaired()).isEmpty())
         .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(isNamed).toList());
@@ -284,8 +290,7 @@ public record GoalRow(
     }
     String baseline = reference(goal, design, Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>()));
     List<Cell> cells = run.cells().stream().filter(cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep)).toList();
-    Stream<Cell> others = cells.stream().limit(1)
-        .flatMap(cell -> run.cells().stream().filter(each -> isReference(each, cell, goal, baseline)));
+    Stream<Cell> others = run.cells().stream().filter(each -> isReference(each, sweep, goal, baseline));
     String text = cpuMicros(cells.stream());
     Double floorMicros = run.floor().noopProcessorMicros();
     boolean hasFloor = floorMicros != null && cells.stream().anyMatch(cell ->

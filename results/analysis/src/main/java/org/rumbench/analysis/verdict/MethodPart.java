@@ -75,7 +75,7 @@ public enum MethodPart {
     Optional<CellMethod> method = Optional.ofNullable(cell.workload().method());
     boolean hasWarmUp = cell.phase(Phase.WARM_UP).isPresent();
     return switch (this) {
-      case PREPARED_START -> Optional.of(AgedStore.isPrepared(cell));
+      case PREPARED_START -> Optional.of(AgedStore.isPrepared(cell) || AgedStore.isAgeing(cell));
       case FORCED_FLUSHES -> method.filter(_ -> hasWarmUp).map(CellMethod::hasForcedFlushes);
       case WINDOW -> Optional.of(hasWarmUp ? "warm-up" : "all phases");
       case AGE -> method.map(each -> each.ageingOverwrites() + each.preconditioningOverwrites())

@@ -47,7 +47,15 @@ public record PairEvidence(Metric metric, CellSummary subject, CellSummary refer
     }
   }
 
+  /// The evidence is that of the cells which measured the metric.
   PairVerdict verdict() {
+    PairVerdict pair =
+        new PairEvidence(metric, subject.source(metric), reference.source(metric), needsCommonRate).ofSources();
+    return new PairVerdict(metric, subject, reference, pair.ratio(), pair.interval(), pair.basis(), pair.margin(),
+        pair.outcome(), pair.warnings(), pair.obstacle(), pair.reason());
+  }
+
+  private PairVerdict ofSources() {
     PairVerdict pair = ofEvidence();
     if (isTailOfChance()) {
       return barred(pair, Obstacle.FEW_COMPACTIONS);

@@ -96,7 +96,7 @@ public record Placing(Kind kind, double factor, String interval, @Nullable PairV
 
   /// Whether any verdict may rank this value.
   public static boolean isRanked(Metric metric, CellSummary summary) {
-    return PairedRatio.obstacle(metric, summary).isEmpty();
+    return PairedRatio.obstacle(metric, summary.source(metric)).isEmpty();
   }
 
   public static double cost(Metric metric, CellSummary summary) {

@@ -7,13 +7,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
-import org.rumbench.analysis.metric.PreparedMetrics;
-import org.rumbench.result.AgedStore;
 import org.rumbench.result.RunRecord;
 
 /// Whom the first screen holds each design against: its baseline, or else the other designs at its point. The points
 /// of a single design are each other's rivals, unless a study holds each design against itself at a reference point.
-/// A single workload and the ageing of its prepared store count as one point. One owner.
+/// The ageing of a prepared store is not a point: its clones have its values. One owner.
 public final class Rivals {
   private final RunRecord run;
   private final Kind kind;
@@ -21,7 +19,6 @@ public final class Rivals {
   private final List<List<CellSummary>> points;
   private final Map<String, String> baselines;
   private final boolean isOfOneDesign;
-  private final boolean isOfOneWorkload;
   private final String referencePoint;
   /// An answer asks for the same verdicts many times.
   private final Map<CellSummary, Map<Metric, List<PairVerdict>>> knownVerdicts = new HashMap<>();
@@ -48,8 +45,7 @@ public final class Rivals {
     this.kind = kind;
     this.referencePoint = referencePoint;
     summaries = CellSummary.of(run);
-    isOfOneWorkload = PreparedMetrics.isOfOneWorkload(run);
-    points = List.copyOf(summaries.stream().filter(each -> !isFolded(each))
+    points = List.copyOf(workloads().stream()
         .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
     baselines = kind == Kind.BASELINE ? Baselines.of(run) : Map.of();
     isOfOneDesign = summaries.stream().map(CellSummary::design).distinct().count() == 1;
@@ -63,8 +59,14 @@ public final class Rivals {
     return kind;
   }
 
+  /// All of the run, with the ageings.
   public List<CellSummary> summaries() {
     return summaries;
+  }
+
+  /// The designs at all points.
+  public List<CellSummary> workloads() {
+    return summaries.stream().filter(each -> !each.isAgeing()).toList();
   }
 
   /// The designs at each point.
@@ -72,23 +74,9 @@ public final class Rivals {
     return points;
   }
 
-  /// What has the value of a metric for a design at a point: itself, or the ageing of its prepared store.
-  public CellSummary source(Metric metric, CellSummary own) {
-    if (!isOfOneWorkload || !own.shown().isComplete() || !PreparedMetrics.isAnsweredByAgeing(metric, summaries)) {
-      return own;
-    }
-    return summaries.stream().filter(each -> isFolded(each) && each.design().equals(own.design()))
-        .findFirst().orElse(own);
-  }
-
-  /// The sources that have a value of a metric.
+  /// The designs at all points that have a value of a metric.
   public List<CellSummary> measured(Metric metric) {
-    return summaries.stream().filter(each -> !isFolded(each)).map(each -> source(metric, each))
-        .filter(each -> each.estimate(metric).isPresent()).toList();
-  }
-
-  private boolean isFolded(CellSummary summary) {
-    return isOfOneWorkload && summary.sweep().containsValue(AgedStore.AGEING_POINT);
+    return workloads().stream().filter(each -> each.estimate(metric).isPresent()).toList();
   }
 
   public boolean isOfOneDesign() {
@@ -117,13 +105,13 @@ public final class Rivals {
   }
 
   private List<PairVerdict> decide(Metric metric, CellSummary own) {
-    return (isOfOneWorkload ? measured(metric) : summaries).stream()
+    return summaries.stream()
         .filter(other -> isRival(own, other) && own.estimate(metric).isPresent() && other.estimate(metric).isPresent())
         .map(other -> new PairEvidence(metric, own, other, referencePoint.isEmpty()).verdict()).toList();
   }
 
   private boolean isRival(CellSummary own, CellSummary other) {
-    if (kind == Kind.NONE) {
+    if (kind == Kind.NONE || own.isAgeing() != other.isAgeing()) {
       return false;
     }
     boolean isAtSamePoint = own.sweep().equals(other.sweep());

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.PointLabels;
 import org.rumbench.analysis.text.Groups;
-import org.rumbench.result.AgedStore;
 import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
 
@@ -120,7 +119,7 @@ public final class SweepCurves {
   /// Where some of a run's summaries lie: by the values of one key, if those alone tell the points apart. Only a
   /// finished run knows every point.
   public static String place(RunRecord run, List<CellSummary> some, List<CellSummary> all, boolean isFinished) {
-    List<CellSummary> points = distinctPoints(all).stream().filter(each -> !AgedStore.isAgeing(each.shown())).toList();
+    List<CellSummary> points = distinctPoints(all);
     List<CellSummary> own = distinctPoints(some);
     if (own.size() > 1 && isFinished && points.stream().allMatch(point -> isAmong(point, own))) {
       return "at every point";

@@ -25,8 +25,9 @@ public final class SweptKeys {
 
   /// Those of which the run has several values, with [Goal#POINT] for its named points.
   public static List<String> varying(RunRecord run) {
+    List<CellSummary> workloads = CellSummary.ofWorkloads(run);
     return run.experiment().sweepKeys().stream()
-        .filter(key -> run.cells().stream().map(cell -> cell.sweep().get(key)).distinct().count() > 1).toList();
+        .filter(key -> workloads.stream().map(each -> each.sweep().get(key)).distinct().count() > 1).toList();
   }
 
   public static boolean isRate(String key) {

@@ -8,7 +8,7 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily.Trait;
 import org.rumbench.analysis.metric.OfferedRate;
-import org.rumbench.analysis.metric.PreparedMetrics;
+import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
@@ -23,12 +23,12 @@ public final class MissingValue {
 
   /// For a design that has no value of the metric.
   public static Absence reason(Metric metric, CellSummary summary) {
-    Cell cell = summary.shown();
+    Cell cell = summary.source(metric).shown();
     if (!cell.isComplete()) {
       Absence ofEnded = cell.hasMark(MarkKind.FAILED) ? Absence.FAILED : Absence.STOPPED;
       return cell.hasMark(MarkKind.NOT_APPLICABLE) ? Absence.CANNOT_RUN : ofEnded;
     }
-    if (PreparedMetrics.isLeftToAgeing(metric, cell) || (AgedStore.isAgeing(cell) && !metric.isUncountedIn(cell))) {
+    if (Ageings.isMeasuredElsewhere(metric, cell)) {
       return Absence.ELSEWHERE;
     }
     if (metric.isSpoiltIn(cell)) {

@@ -26,8 +26,8 @@ final class SummaryCsvTest {
     List<String> header = List.of(lines.getFirst().split(",", -1));
     assertThat(header).startsWith("cell", "design", "repeat", "marks", "workload.valueBytes", "max-throughput")
         .hasSize(5 + MetricCatalogue.of(run).size() + 2 * Intervals.METRICS.size())
-        .endsWith("scan-p50", "cluster-file-reads", "cluster-space-mean", "cluster-space-peak", "disk-reads",
-            "scan-disk-reads", "request-disk-reads", "cluster-disk-reads");
+        .containsSequence(MetricCatalogue.of(run).stream().map(Metric::key).toList())
+        .contains("disk-reads-low", "disk-reads-high");
     Cell first = run.cells().getFirst();
     List<String> row = List.of(lines.get(1).split(",", -1));
     assertThat(row).hasSameSizeAs(header).startsWith(first.id(), first.design(), "1");
