@@ -177,6 +177,15 @@ class WorkloadSpecTest {
   }
 
   @Test
+  void refusesACountOfAHistogramWithASpaceInIt() throws IOException {
+    Path file = Files.writeString(folder.resolve("sized"), "recordcount=10\nfieldlengthdistribution=histogram\n");
+    Files.writeString(folder.resolve("hist.txt"), "BlockSize\t50\n0\t3\n1\t1 200\n");
+
+    assertThatThrownBy(() -> WorkloadFiles.load(file.toString(), Map.of()))
+        .hasMessageEndingWith("hist.txt line 3 has the count '1 200'; write it with digits only");
+  }
+
+  @Test
   void readsAHistogramOfFieldLengthsBesideTheFile() throws IOException {
     Path file = folder.resolve("sized");
     Files.writeString(

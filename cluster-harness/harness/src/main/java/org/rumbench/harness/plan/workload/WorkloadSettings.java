@@ -51,6 +51,8 @@ public final class WorkloadSettings {
 
   private static final String UPDATE = "workload.update";
   private static final String WRITE_ALL_FIELDS = KeyNames.YCSB_PREFIX + "writeallfields";
+  /// The only property that names a file of the workload. It is read with the workload file, before any setting.
+  private static final String HISTOGRAM = KeyNames.YCSB_PREFIX + "fieldlengthhistogram";
   private static final String INSERT_START = KeyNames.YCSB_PREFIX + "insertstart";
   private static final String INSERT_COUNT = KeyNames.YCSB_PREFIX + "insertcount";
   /// They load a part of the records, and hold only with the workload file's own count.
@@ -66,6 +68,9 @@ public final class WorkloadSettings {
   /// The settings that the workload file contributes. One that the command line names overrides the experiment's.
   public Map<String, String> fromFile(PointSettings point) {
     Configuration settings = point.stated();
+    UserException.require(settings.texts().keySet().stream().noneMatch(HISTOGRAM::equalsIgnoreCase),
+        HISTOGRAM + " names a file, which a setting cannot do; put it into a workload file, and give that with "
+            + "--workload");
     Layer above = point.isSet(SPEC, Layer.COMMAND_LINE) ? Layer.POINT : Layer.SETTINGS;
     String spec = settings.text(SPEC);
     Map<String, String> file = files.computeIfAbsent(spec, name -> checked(() -> reader.apply(name)));

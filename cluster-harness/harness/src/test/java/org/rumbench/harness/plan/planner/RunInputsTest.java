@@ -49,6 +49,20 @@ class RunInputsTest {
   }
 
   @Test
+  void aHistogramOutsideAWorkloadFileIsRefused() throws IOException {
+    Path histogram = Files.writeString(directory.resolve("sizes.txt"), "BlockSize\t8\n0\t1\n1\t3\n");
+    Path large = Files.writeString(directory.resolve("large.txt"), "BlockSize\t800\n0\t1\n1\t3\n");
+    String workload = Files.writeString(directory.resolve("mine"),
+        "recordcount=77\nfieldlengthdistribution=histogram\nfieldlengthhistogram=" + histogram).toString();
+    String key = "workload.ycsb.fieldlengthhistogram";
+
+    assertThatThrownBy(() -> planned(SMALL, Map.of("workload.spec", workload, key, large.toString())))
+        .isInstanceOf(UserException.class).hasMessageContainingAll(key, "put it into a workload file");
+    assertThatThrownBy(() -> planned(SMALL + "sweep: {workload.ycsb.fieldLengthHistogram: [sizes.txt, large.txt]}",
+        Map.of("workload.spec", workload))).hasMessageContaining("put it into a workload file");
+  }
+
+  @Test
   void aWorkloadAndItsHistogramAreStoredWithoutTheirPaths() throws IOException {
     Path histogram = Files.writeString(directory.resolve("sizes.txt"), "BlockSize\t8\n0\t1\n1\t3\n");
     Path workload = Files.writeString(directory.resolve("mine"),
