@@ -96,6 +96,13 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
+                  <!-- The launcher takes the archive for a finished build. -->
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>*.tar.gz</include>
+                  </includes>
+                </fileset>
+                <fileset>
                   <directory>${project.build.directory}/external</directory>
                 </fileset>
               </filesets>

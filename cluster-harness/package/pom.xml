@@ -69,6 +69,12 @@
               <filesets>
                 <fileset>
                   <directory>${project.build.directory}/rumbench</directory>
+                  <includes>
+                    <include>build.properties</include>
+                  </includes>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/rumbench</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -88,6 +94,20 @@
             <configuration>
               <descriptors>
                 <descriptor>src/unpacked.xml</descriptor>
+              </descriptors>
+              <finalName>rumbench</finalName>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The launcher takes build.properties for a whole package, so it is deleted first and written last. -->
+            <id>stamp</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/stamp.xml</descriptor>
               </descriptors>
               <finalName>rumbench</finalName>
             </configuration>

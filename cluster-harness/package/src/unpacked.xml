@@ -6,10 +6,6 @@
   <includeBaseDirectory>false</includeBaseDirectory>
   <files>
     <file>
-      <source>src/build.properties</source>
-      <filtered>true</filtered>
-    </file>
-    <file>
       <source>../../rumbench</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>

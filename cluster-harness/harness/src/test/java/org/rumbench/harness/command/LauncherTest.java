@@ -178,6 +178,29 @@ class LauncherTest {
     assertThat(started(root, Map.of("PATH", tools.toString()), "sim")).endsWith("Main sim\n").hasLineCount(1);
   }
 
+  @Test
+  void aFailedBuildOfTheOptionalModulesIsRepeatedForACommandThatNamesOne() throws Exception {
+    recordBuilds("echo 'no route to host'; exit 1");
+    started(root, Map.of());
+
+    assertThat(started(root, Map.of(), "run", "tour", "--engines", "sqlite")).contains("building the external engines");
+  }
+
+  /// Maven finishes the package while the tests of the external engines still run.
+  @Test
+  void mavensOwnBuildCountsOnlyOnceItHasFinishedTheOptionalModules() throws Exception {
+    Path source = Files.createDirectories(root.resolve("engines/reference/src/main"));
+    assertThat(started(root, Map.of(), "--version")).startsWith("rumbench: building (once; ");
+
+    Path archive = Files.createFile(
+        Files.createDirectory(root.resolve("engines/reference/target")).resolve("external-engines.tar.gz"));
+    Files.setLastModifiedTime(source, FileTime.from(Instant.parse("2026-01-02T00:00:00Z")));
+    assertThat(started(root, Map.of(), "--version")).doesNotContain("building");
+
+    Files.setLastModifiedTime(archive, FileTime.from(Instant.parse("2026-01-01T00:00:00Z")));
+    assertThat(started(root, Map.of(), "--version")).startsWith("rumbench: building (once; ");
+  }
+
   /// Leaves the checkout unbuilt, with a Maven that notes its calls and runs `optionalBuild` for the optional modules.
   private Path recordBuilds(String optionalBuild) throws IOException {
     Files.createDirectories(root.resolve("engines/reference"));
@@ -265,6 +288,8 @@ class LauncherTest {
 
   @Test
   void fetchesCassandraWhenItsNodesAreFirstWanted() throws Exception {
+    Files.createDirectories(root.resolve("cluster-harness/cassandra/src/main"));
+    Files.createFile(Files.createDirectory(root.resolve("cluster-harness/cassandra/target")).resolve("built.tar.gz"));
     Path server = Files.createDirectories(root.resolve("cluster-harness/cassandra/server"));
     Files.writeString(server.resolve("pom.xml"), "");
     assertThat(started(root, Map.of(), "run", "cassandra")).startsWith("rumbench: fetching Apache Cassandra (once")
