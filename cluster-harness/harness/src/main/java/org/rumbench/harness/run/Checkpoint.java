@@ -33,6 +33,7 @@ import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.SummaryDigest;
 
 /// The newest saved state of a run that is to be resumed: its published directory, or the one that a killed process
 /// left. It is only read. The resumed run copies the finished cells to a new directory, which replaces it.
@@ -199,6 +200,7 @@ record Checkpoint(
     Set<String> dropped = published.cells().stream()
         .filter(cell -> !cell.isFinished() || discarded.contains(cell.id())).map(Cell::id).collect(Collectors.toSet());
     return pending.publishInPlaceOf(published.digest(), name -> name.equals(RunStore.REPORT_FILE)
+        || name.equals(SummaryDigest.FILE)
         || Set.of(RunStore.SUMMARY_FILE, RunStore.PERCENTILES_FILE, RunStore.EVENTS_FILE).contains(name)
         || (name.matches(".*\\.(hlog|jfr|flame\\.html|settings\\.txt|events\\.jsonl\\.gz)")
             && (belongsTo(dropped, name) || name.startsWith("floor-"))));

@@ -13,6 +13,7 @@ import org.rumbench.report.ReportPage;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.SummaryDigest;
 import org.rumbench.study.Studies;
 
 /// What is made from a stored run and can be made again at any time: its report, and its figures as a table.
@@ -27,6 +28,7 @@ public final class Reports {
   private static void write(StoredRun stored, Path directory, boolean hasPage) throws IOException {
     StoredRun run = Studies.complete(stored);
     Files.writeString(directory.resolve(RunStore.SUMMARY_FILE), SummaryCsv.of(run.record()));
+    SummaryDigest.write(directory);
     if (run.hasHistograms()) {
       Files.writeString(directory.resolve(RunStore.PERCENTILES_FILE), DetailCsv.percentiles(run));
     }
@@ -82,7 +84,8 @@ public final class Reports {
     } catch (IOException | RuntimeException | Error e) {
       tellFailure(e, pending.target(), terminal);
       // Any of them may have been cut off.
-      for (String name : List.of(RunStore.REPORT_FILE, RunStore.SUMMARY_FILE, RunStore.PERCENTILES_FILE)) {
+      for (String name :
+          List.of(RunStore.REPORT_FILE, RunStore.SUMMARY_FILE, SummaryDigest.FILE, RunStore.PERCENTILES_FILE)) {
         Files.deleteIfExists(pending.path().resolve(name));
       }
     }
