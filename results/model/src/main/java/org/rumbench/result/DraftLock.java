@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,18 @@ public final class DraftLock implements AutoCloseable {
     }
     try (DraftLock lock = lock(draft, false)) {
       return lock != null;
+    }
+  }
+
+  /// Whether a process works on an unpublished directory, which may be published or removed at any moment.
+  static boolean isHeld(Path draft) throws IOException {
+    if (!Files.exists(draft.resolve(FILE))) {
+      return false;
+    }
+    try (DraftLock lock = lock(draft, false)) {
+      return lock == null;
+    } catch (NoSuchFileException _) {
+      return false;
     }
   }
 

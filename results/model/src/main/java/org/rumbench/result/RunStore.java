@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -50,6 +51,15 @@ public final class RunStore {
 
   private final Path root;
 
+  /// The refusal of a name under which a live process is writing a run.
+  public static final class InUseException extends FileSystemException {
+    private static final long serialVersionUID = 1;
+
+    private InUseException(Path run) {
+      super(run.toString(), null, "it belongs to a run that has not ended");
+    }
+  }
+
   /// A store over a directory, which is created with the first run.
   public RunStore(Path root) {
     this.root = root;
@@ -64,39 +74,72 @@ public final class RunStore {
   /// Begins a run directory with the given name; the caller fills it, then publishes it.
   ///
   /// @throws FileAlreadyExistsException when a run of that name exists, which is left as it is
+  /// @throws InUseException when a live process is writing a run of that name
   public PendingRun create(String name) throws IOException {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9._=-]*")) {
       throw new IllegalArgumentException("name of a run must be letters, digits and . _ = - but is: " + name);
     }
     Path target = root.resolve(name);
+    // In this order, because a live run may be published at any moment.
+    PendingRun pending = createSuccessor(name);
     if (Files.exists(target)) {
+      pending.close();
       throw new FileAlreadyExistsException(target.toString(), null, "run directory exists");
     }
-    return createSuccessor(name);
+    return pending;
+  }
+
+  /// Begins a run directory under the first free name of `name`, `name-2`, `name-3` and so on.
+  public PendingRun createNumbered(String name) throws IOException {
+    // With a file in the place of the store, every name would seem taken.
+    Files.createDirectories(root);
+    for (int number = 1; ; number++) {
+      try {
+        return create(number == 1 ? name : name + "-" + number);
+      } catch (FileAlreadyExistsException | InUseException _) {
+        // Another run has this name.
+      }
+    }
   }
 
   /// Begins a directory that continues the run of that name, published or not: see [PendingRun#publishInPlaceOf].
+  ///
+  /// A process shows its directory before it looks for others, so at most one finds itself alone. If several meet,
+  /// they all withdraw, and the last of them finds the name free again.
+  ///
+  /// @throws InUseException when a live process is writing a run of that name
   public PendingRun createSuccessor(String name) throws IOException {
     Files.createDirectories(root);
-    Path draft = Files.createTempDirectory(root, "." + name + "-");
-    return new PendingRun(root.resolve(name), draft, DraftLock.create(draft), null);
+    while (!isRunning(name)) {
+      Path draft = Files.createTempDirectory(root, "." + name + "-");
+      PendingRun pending = new PendingRun(root.resolve(name), draft, DraftLock.create(draft), null);
+      if (liveDrafts(name).equals(List.of(draft))) {
+        return pending;
+      }
+      pending.close();
+    }
+    throw new InUseException(root.resolve(name));
   }
 
   /// Whether a live process is writing a run of that name.
   public boolean isRunning(String name) throws IOException {
+    return !liveDrafts(name).isEmpty();
+  }
+
+  private List<Path> liveDrafts(String name) throws IOException {
+    List<Path> live = new ArrayList<>();
     if (!Files.isDirectory(root)) {
-      return false;
+      return live;
     }
     try (Stream<Path> entries = Files.list(root)) {
       for (Path draft : entries.toList()) {
         Matcher match = DRAFT_NAME.matcher(draft.getFileName().toString());
-        if (match.matches() && match.group(1).equals(name) && Files.exists(draft.resolve(DraftLock.FILE))
-            && !DraftLock.isAbandoned(draft)) {
-          return true;
+        if (match.matches() && match.group(1).equals(name) && DraftLock.isHeld(draft)) {
+          live.add(draft);
         }
       }
     }
-    return false;
+    return live;
   }
 
   /// Runs that were killed before they were published; never one that a live process works on.

@@ -38,7 +38,12 @@ public record StoredRun(Path directory, RunRecord record, List<TimelineRow> time
 
   /// Reads what a cell's external engine or store said of its settings; empty if it said nothing.
   public String settings(Cell cell) throws IOException {
-    Path file = file(directory, cell.id() + RunStore.SETTINGS_SUFFIX);
+    return settings(directory, cell.id());
+  }
+
+  /// Reads those settings from a run directory that need not have a record of the cell yet.
+  public static String settings(Path directory, String cellId) throws IOException {
+    Path file = file(directory, cellId + RunStore.SETTINGS_SUFFIX);
     return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
   }
 

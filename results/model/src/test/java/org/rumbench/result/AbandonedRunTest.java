@@ -5,7 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +39,29 @@ class AbandonedRunTest {
       assertThat(published.record().cells()).isEqualTo(measured.record().cells());
     }
     assertThat(store.abandoned()).isEmpty();
+  }
+
+  @Test
+  void ofRunsThatClaimOneNameTogetherOneGetsIt() throws Exception {
+    int threads = 4;
+    RunStore store = new RunStore(root);
+    CyclicBarrier together = new CyclicBarrier(threads);
+    try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
+      for (int round = 0; round < 30; round++) {
+        String name = "run" + round;
+        Callable<PendingRun> claim = () -> {
+          together.await();
+          return store.createNumbered(name);
+        };
+        List<String> names = new ArrayList<>();
+        for (Future<PendingRun> each : pool.invokeAll(Collections.nCopies(threads, claim))) {
+          try (PendingRun pending = each.get()) {
+            names.add(pending.target().getFileName().toString());
+          }
+        }
+        assertThat(names).doesNotHaveDuplicates().contains(name);
+      }
+    }
   }
 
   /// Data lie where the user said, and so may those of the next run.

@@ -7,14 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /// Identifies the running build by its classes and resources, which a commit cannot do for a modified checkout.
@@ -27,7 +32,7 @@ public final class BuildDigest {
 
   private BuildDigest() {}
 
-  /// SHA-256 over the names and CRCs of Rumbench's files on the class path.
+  /// SHA-256 over the names and CRCs of Rumbench's files on the class path, and over the libraries beside its jars.
   public static String current() {
     return BY_CLASS_PATH.computeIfAbsent(System.getProperty("java.class.path", ""), BuildDigest::of);
   }
@@ -44,14 +49,39 @@ public final class BuildDigest {
   static String of(String classPath, List<String> omitted) {
     SortedMap<String, Long> checksums = new TreeMap<>();
     try {
-      for (String entry : classPath.split(File.pathSeparator, -1)) {
-        add(Path.of(entry), checksums);
+      Set<Path> ownFolders = new HashSet<>();
+      List<Path> libraries = new ArrayList<>();
+      for (Path entry : Stream.of(classPath.split(File.pathSeparator, -1)).map(Path::of).toList()) {
+        Map<String, Long> own = new HashMap<>();
+        add(entry, own);
+        if (own.isEmpty() && isJar(entry)) {
+          libraries.add(entry);
+        }
+        own.keySet().removeIf(name -> omitted.stream().anyMatch(name::startsWith));
+        own.forEach(checksums::putIfAbsent);
+        if (!own.isEmpty() && String.valueOf(entry.getFileName()).startsWith("rumbench-")) {
+          ownFolders.add(entry.resolveSibling(""));
+        }
       }
-      checksums.keySet().removeIf(name -> omitted.stream().anyMatch(name::startsWith));
+      for (Path library : libraries) {
+        if (ownFolders.contains(library.resolveSibling(""))) {
+          checksums.put(String.valueOf(library.getFileName()), sumOfChecksums(library));
+        }
+      }
       return HexFormat.of().formatHex(
           MessageDigest.getInstance("SHA-256").digest(checksums.toString().getBytes(StandardCharsets.UTF_8)));
     } catch (IOException | NoSuchAlgorithmException e) {
       throw new IllegalStateException("cannot read the class path", e);
+    }
+  }
+
+  private static boolean isJar(Path entry) {
+    return entry.toString().endsWith(".jar") && Files.isRegularFile(entry);
+  }
+
+  private static long sumOfChecksums(Path library) throws IOException {
+    try (ZipFile jar = new ZipFile(library.toFile())) {
+      return jar.stream().mapToLong(ZipEntry::getCrc).sum();
     }
   }
 
@@ -64,7 +94,7 @@ public final class BuildDigest {
           checksums.putIfAbsent(entry.relativize(file).toString(), crc.getValue());
         }
       }
-    } else if (entry.toString().endsWith(".jar") && Files.isRegularFile(entry)) {
+    } else if (isJar(entry)) {
       try (ZipFile jar = new ZipFile(entry.toFile())) {
         jar.stream().filter(file -> file.getName().startsWith(PACKAGE) && !file.isDirectory())
             .forEach(file -> checksums.putIfAbsent(file.getName(), file.getCrc()));

@@ -1,14 +1,20 @@
 package org.rumbench.harness.processes;
 
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.rumbench.cluster.membership.NodeAddress;
+import org.rumbench.harness.machine.BuildDigest;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.engines.ExternalModule;
+import org.rumbench.harness.plan.engines.Plugins;
 import org.rumbench.harness.plan.store.NodeHosts;
 
 /// How the processes of one node are started.
@@ -43,6 +49,21 @@ record NodeLaunch(String name, List<String> launcher, List<String> jvmFlags, Str
   CompletableFuture<Pipe.Host> prepare(NodeProcess process, boolean isAgain) {
     return process.send(Pipe.Command.PREPARE,
         new Pipe.Place(place.parent(), place.name(), isAgain, place.needsDirectIo(), place.engineFiles()), Pipe.Host.class);
+  }
+
+  /// Fails a cell if a host has got other files since the [HostCheck]. A cell has the plugins on its class path.
+  void requireSameSoftware(Pipe.Host host) {
+    if (!host.build().equals(BuildDigest.current())) {
+      throw new IllegalStateException(name + " has another build of Rumbench than at the start of the run");
+    }
+    List<Path> own = Stream.concat(place.engineFiles().stream(),
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))).map(Path::of).toList();
+    for (String file : host.software()) {
+      if (own.stream().filter(each -> file.startsWith(each.getFileName() + " ")).filter(Files::isRegularFile)
+          .noneMatch(each -> Plugins.identity(each).equals(file))) {
+        throw new IllegalStateException(name + " has " + file + ", which it did not have at the start of the run");
+      }
+    }
   }
 
   /// Port 0 is any.

@@ -53,7 +53,7 @@ final class NodeSite {
   /// The plugins of this process, and the files that engines are to load, with their digests.
   static List<String> software(List<String> engineFiles) {
     return Stream.concat(Plugins.used().stream(), engineFiles.stream().map(Path::of).filter(Files::isRegularFile)
-        .map(file -> file.getFileName() + " sha256:" + Plugins.digest(file))).sorted().toList();
+        .map(Plugins::identity)).sorted().toList();
   }
 
   static boolean reach(NodeAddress address) {

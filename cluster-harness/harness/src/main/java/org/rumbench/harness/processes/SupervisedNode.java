@@ -45,7 +45,13 @@ final class SupervisedNode {
     NodeProcess launched = how.start(System.out::println);
     process = launched;
     return !how.hasLauncher() ? how.bind(launched, port) : how.prepare(launched, host != null).thenCompose(prepared -> {
+      // A restart is timed, so it computes the driver's digests only if those of the node have changed.
+      boolean isChecked = host().filter(earlier -> earlier.build().equals(prepared.build()))
+          .filter(earlier -> earlier.software().equals(prepared.software())).isPresent();
       host = prepared;
+      if (!isChecked) {
+        how.requireSameSoftware(prepared);
+      }
       return how.bind(launched, port);
     });
   }

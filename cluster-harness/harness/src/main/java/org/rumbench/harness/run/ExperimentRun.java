@@ -39,6 +39,7 @@ import org.rumbench.harness.plan.planner.PlannedRun;
 import org.rumbench.harness.plan.planner.RunInputs;
 import org.rumbench.harness.plan.store.Emulation;
 import org.rumbench.harness.processes.HostCheck;
+import org.rumbench.harness.run.RunDirectories.Naming;
 import org.rumbench.result.Floor;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
@@ -68,6 +69,8 @@ public final class ExperimentRun {
   private final PrintStream terminal;
   private final RunProgress progress = new RunProgress(System::nanoTime);
   private final CellLauncher launcher;
+  /// The simulation of another run shares those of that run.
+  private InputFiles inputs = new InputFiles();
   private boolean requiresGoals;
   private boolean isBrief;
   private boolean simulatesTails = true;
@@ -153,15 +156,19 @@ public final class ExperimentRun {
   /// Runs it and returns the exit status; bad input is a [org.rumbench.harness.UserException] before anything ran.
   public int run(String nameOrPath, Map<String, String> given, @Nullable Path out)
       throws IOException, InterruptedException {
+    inputs.watchClassPath();
     return execute(RunStart.of(home, nameOrPath, given, commandLine), out);
   }
 
   /// Measures the cells that a stored or killed run lacks. `experiment` is the user's copy of its experiment file.
   public int resume(String run, @Nullable String experiment, Map<String, String> given)
       throws IOException, InterruptedException {
+    inputs.watchClassPath();
     RunStart start = RunStart.resume(home, run, experiment, given);
     Checkpoint checkpoint = Objects.requireNonNull(start.checkpoint());
     if (checkpoint.isComplete(start.plan()) && tailsToDo(start).isPresent()) {
+      inputs.watch(start.plan());
+      start.requireSameSoftware(home.source());
       tell(start, checkpoint.run(), simulateTails(start, checkpoint.run()).stream().toList(), null);
       return isInterrupted ? INTERRUPTED : statusOf(checkpoint.run().record());
     }
@@ -178,6 +185,7 @@ public final class ExperimentRun {
   /// Repeats a stored run as a new one, and compares the two. A regression gives [#FAILED].
   public int rerun(Path run, @Nullable String experiment, Map<String, String> given, @Nullable Path out)
       throws IOException, InterruptedException {
+    inputs.watchClassPath();
     StoredRun earlier = RunOrigin.load(run);
     RunStart start = RunStart.rerun(home, earlier, experiment, given, commandLine);
     int status = execute(start, out);
@@ -204,30 +212,32 @@ public final class ExperimentRun {
         "--require-goals: " + plan.experiment().name() + " has no goals; add some to its file");
   }
 
-  private int execute(RunStart start, @Nullable Path out) throws IOException, InterruptedException {
+  int execute(RunStart start, @Nullable Path out) throws IOException, InterruptedException {
     ExperimentPlan plan = start.plan();
-    Path target = out != null ? out : defaultTarget(start);
-    PreparedStores stores = new PreparedStores(target, plan);
+    Path wanted = out != null ? out : defaultTarget(start);
     Checkpoint saved = start.checkpoint();
     CellObstacles.checkAnyApplies(plan.withoutAgeing());
     checkHasGoals(plan);
-    checkSize(plan, new PreparedDirectory(target).sizeBytes());
+    checkSize(plan, out == null ? 0 : new PreparedDirectory(out).sizeBytes());
     OutsideOptions.checkCollector();
     if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(Emulation::isOn)) {
       var _ = DiskLibrary.path();
     }
     plan.cells().stream().map(PlannedCell::configuration).distinct().forEach(Ports::check);
     List<String> hosts = HostCheck.describe(plan);
-    try (RunDirectories directories = RunDirectories.open(target, plan, saved != null)) {
+    inputs.watch(plan);
+    Naming naming = saved != null ? Naming.RESUMED : out != null ? Naming.GIVEN : Naming.DEFAULT;
+    try (RunDirectories directories = RunDirectories.open(wanted, plan, naming)) {
+      Path target = directories.pending().target();
       RecordAssembly assembly = new RecordAssembly(start.planned(), target.getFileName().toString(),
           Machine.look(home, directories.data()), start.startTime(), start.commandLine(), start.notices(), hosts);
       List<String> setup = start.compareSetup(assembly.provenance(Map.of(), List.of()));
       if (!isPart) {
         Stream.of(header(start), start.notices(), hosts, setup).flatMap(List::stream).forEach(terminal::println);
       }
+      PreparedStores stores = new PreparedStores(target, start.startTime(), plan);
       Checkpoint checkpoint = saved == null ? null : saved.withUsable(stores, DisturbedRepeats.isOn(plan));
       if (checkpoint == null) {
-        new PreparedDirectory(target).delete(); // An earlier run may have had the same name.
         Leftovers.mention(target, terminal);
       } else if (!checkpoint.discarded().isEmpty()) {
         terminal.println("notice: a prepared store is gone or has changed, so these cells run again: "
@@ -242,7 +252,8 @@ public final class ExperimentRun {
       }
       Floor floor = checkpoint == null ? probe(directories, hosts.isEmpty()) : checkpoint.run().record().floor();
       RunFlow.Saving saving = measured -> save(directories, assembly.record(measured, floor), measured);
-      RunFlow running = new RunFlow(plan, start.rates(), launcher, directories, stores, terminal, progress, saving);
+      RunFlow running =
+          new RunFlow(plan, start.rates(), launcher, directories, stores, inputs, terminal, progress, saving);
       if (checkpoint != null) {
         checkpoint.copyTo(pending);
         running.continueFrom(checkpoint);
@@ -253,7 +264,7 @@ public final class ExperimentRun {
       }
       return measure(start, directories, saving, running, checkpoint);
     } catch (IOException | UncheckedIOException e) {
-      String places = RunDirectories.places(RunDirectories.plannedData(plan), target.toAbsolutePath());
+      String places = RunDirectories.places(RunDirectories.plannedData(plan), wanted.toAbsolutePath());
       throw new UserException(IoFailures.line(e, places).orElseThrow(), FAILED);
     }
   }
@@ -305,6 +316,7 @@ public final class ExperimentRun {
     if (tails != null && !isInterrupted && Unfinished.of(measured.record()).isEmpty()) {
       ExperimentRun part = new ExperimentRun(home, tails.commandLine(measured), terminal, launcher);
       part.isPart = true;
+      part.inputs = inputs;
       part.setBrief(isBrief);
       simulation = part;
       if (isInterrupted) {
@@ -428,8 +440,8 @@ public final class ExperimentRun {
       }
     }
     new PreparedDirectory(stored.directory()).find().ifPresent(kept -> terminal.println("prepared stores stay in "
-        + kept + " for --resume; ./rumbench leftovers --remove " + stored.directory().toAbsolutePath().getParent()
-        + " deletes them"));
+        + kept + " for --resume; ./rumbench leftovers --remove "
+        + ShellWords.quoted(stored.directory().toAbsolutePath().resolveSibling("").toString()) + " deletes them"));
     String next = hasAllCells ? RunText.wrap(start.plan().experiment().next(), RunText.TABLE_COLUMNS) : "";
     if (earlyEnd == null || !hasAllCells) {
       next += RunText.nextStep(answered, true, step -> duration(start::planned, step)).orElse("");

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.rumbench.analysis.text.ShellWords;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.result.AbandonedRun;
 import org.rumbench.result.Cell;
@@ -42,7 +43,7 @@ public final class Leftovers {
     }
     if (found > 0) {
       terminal.println("notice: " + (found == 1 ? "a killed run has" : found + " killed runs have") + " left files in "
-          + parent + "; ./rumbench leftovers " + parent + " shows them");
+          + parent + "; ./rumbench leftovers " + ShellWords.quoted(parent.toString()) + " shows them");
     }
   }
 

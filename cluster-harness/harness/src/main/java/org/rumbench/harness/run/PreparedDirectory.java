@@ -17,6 +17,8 @@ import org.rumbench.result.RunStore;
 record PreparedDirectory(Path run) {
   static final String PREFIX = "rumbench-prepared-";
   private static final String SUFFIX = ".prepared";
+  /// The file with the start time of the run that made the stores, which all attempts at that run share.
+  private static final String OWNER = ".owner";
   private static final int MAX_PATH_BYTES = 4096;
 
   /// Those of the runs in a directory that are not running.
@@ -50,15 +52,24 @@ record PreparedDirectory(Path run) {
     return Optional.of(text).filter(path -> path.matches("[^\\x00]*/" + PREFIX + "\\d+")).map(Path::of);
   }
 
-  /// Creates it in `parent`, unless it exists.
-  Path open(Path parent) throws IOException {
+  /// Creates it in `parent` for the run that began at `startTime`, unless it exists.
+  Path open(Path parent, String startTime) throws IOException {
     Optional<Path> existing = find();
     if (existing.isPresent()) {
       return existing.get();
     }
     Path directory = Files.createTempDirectory(parent, PREFIX).toAbsolutePath();
+    Files.writeString(directory.resolve(OWNER), startTime);
     Files.writeString(pointer(), directory.toString());
     return directory;
+  }
+
+  /// Deletes the stores of any other run that has had this name.
+  void deleteUnlessOf(String startTime) throws IOException {
+    Path owner = find().map(directory -> directory.resolve(OWNER)).filter(Files::isRegularFile).orElse(null);
+    if (owner == null || !Files.readString(owner).equals(startTime)) {
+      delete();
+    }
   }
 
   long sizeBytes() throws IOException {

@@ -19,11 +19,15 @@ import org.rumbench.result.Directories;
 /// Keeps each prepared store of a run from the end of its ageing until its last cell has finished. One owner.
 final class PreparedStores {
   private final PreparedDirectory directory;
+  private final String startTime;
   /// The ids of the cells that start from a store, by the id of its ageing cell.
   private final Map<String, List<String>> users = new LinkedHashMap<>();
 
-  PreparedStores(Path run, ExperimentPlan plan) {
+  /// The caller holds the name of the run, which began at `startTime`.
+  PreparedStores(Path run, String startTime, ExperimentPlan plan) throws IOException {
     this.directory = new PreparedDirectory(run);
+    this.startTime = startTime;
+    directory.deleteUnlessOf(startTime);
     for (PlannedCell cell : plan.cells()) {
       cell.ageingId().ifPresent(id -> users.computeIfAbsent(id, _ -> new ArrayList<>()).add(cell.id()));
     }
@@ -31,7 +35,7 @@ final class PreparedStores {
 
   /// Takes over the data directory of a finished ageing. `parent` is on the same file system.
   void keep(Cell ageing, Path data, Path parent) throws IOException {
-    Path kept = directory.open(parent).resolve(ageing.id());
+    Path kept = directory.open(parent, startTime).resolve(ageing.id());
     new PreparedStore(data).seal(ageing);
     Directories.delete(kept);
     Files.move(data, kept);

@@ -81,8 +81,7 @@ public record QuickstartTails(ExperimentPlan plan, Map<String, String> given, Li
         + " --set " + SEED + "=" + given.get(SEED) + Unfinished.pluginOptions(measured.record());
   }
 
-  /// Runs it with `run`, in place of an unfinished attempt. It is too short to be worth a resume, which another build
-  /// would refuse.
+  /// Runs it with `run`, in place of an unfinished attempt. It is too short to be worth a resume.
   void runWith(ExperimentRun run, StoredRun measured) throws IOException, InterruptedException {
     Path parent = measured.directory().toRealPath();
     RunStore store = new RunStore(parent);

@@ -50,6 +50,8 @@ final class RecordAssembly {
   private final Map<String, String> varied;
   private final List<PointValues> points;
   private final List<String> notices;
+  /// As of the start, like the engines' files, since either may be replaced during the run.
+  private final List<String> plugins = Plugins.used();
   private final String engineFiles;
   private final List<String> hosts;
   private final SortedMap<String, String> labels;
@@ -82,7 +84,6 @@ final class RecordAssembly {
     TreeMap<String, String> configuration = new TreeMap<>(plan.base().texts());
     configuration.put("engines", String.join(",", plan.designs()));
     configuration.putAll(chosen);
-    List<String> plugins = Plugins.used();
     if (!plugins.isEmpty()) {
       configuration.put(Plugins.FILES, String.join(", ", plugins));
     }

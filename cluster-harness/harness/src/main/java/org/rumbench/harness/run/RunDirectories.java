@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
@@ -42,6 +44,8 @@ final class RunDirectories implements AutoCloseable {
   private static final long OUTPUT_BYTES = 64 << 20;
   private static final Path SHARED_MEMORY = Path.of("/dev/shm");
   private static final String LOST_AND_FOUND = "lost\\+found";
+  /// The directory whose creation gives a run a data directory that the user named.
+  private static final String CLAIM = "rumbench-in-use";
 
   private final PendingRun pending;
   private final Path data;
@@ -49,56 +53,79 @@ final class RunDirectories implements AutoCloseable {
   private final boolean isDataOurs;
   private final boolean keepsData;
   private final List<Path> made;
+  private final List<Path> claims;
+
+  /// How a run comes by its name.
+  enum Naming {
+    /// The user gave the name, and no run may have it.
+    GIVEN,
+    /// The name is a default, which gets a number if a run has it.
+    DEFAULT,
+    /// The name is that of the run that this one continues.
+    RESUMED
+  }
 
   private RunDirectories(
-      PendingRun pending, Path data, Path firstNodeData, boolean isDataOurs, boolean keepsData, List<Path> made) {
+      PendingRun pending, Path data, Path firstNodeData, boolean isDataOurs, boolean keepsData, List<Path> made,
+      List<Path> claims) {
     this.pending = pending;
     this.data = data;
     this.firstNodeData = firstNodeData;
     this.isDataOurs = isDataOurs;
     this.keepsData = keepsData;
     this.made = made;
+    this.claims = claims;
   }
 
-  /// Creates both directories, or refuses with one line and leaves nothing there. Only the target of a resumed run may
-  /// exist.
-  static RunDirectories open(Path target, ExperimentPlan plan, boolean isResumed) {
+  /// Creates both directories, or refuses with one line and leaves nothing there.
+  static RunDirectories open(Path target, ExperimentPlan plan, Naming naming) {
     Path parent = target.toAbsolutePath().getParent();
     if (parent == null) {
       throw new UserException("--out " + target + ": the root of the file system cannot be a run directory");
     }
-    if (!isResumed && Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+    if (naming == Naming.GIVEN && Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       throw new UserException(target + " exists; a run directory is never overwritten, give another --out");
     }
     List<Path> made = new ArrayList<>(missing(parent));
+    List<Path> claims = new ArrayList<>();
     PendingRun pending = null;
     try {
       String name = target.getFileName().toString();
-      pending = isResumed ? new RunStore(parent).createSuccessor(name) : new RunStore(parent).create(name);
+      pending = switch (naming) {
+        case GIVEN -> new RunStore(parent).create(name);
+        case DEFAULT -> new RunStore(parent).createNumbered(name);
+        case RESUMED -> new RunStore(parent).createSuccessor(name);
+      };
       checkOutput(parent);
-      RunDirectories directories = withData(pending, plan, made);
+      RunDirectories directories = withData(pending, plan, made, claims);
       if (directories.isDataOurs) {
         pending.note(directories.data);
       }
       return directories;
+    } catch (RunStore.InUseException _) {
+      throw new UserException(target + " belongs to a run that has not ended; "
+          + (naming == Naming.RESUMED ? "retry when it has" : "give another --out"));
     } catch (FileAlreadyExistsException e) {
-      giveUp(pending, made);
+      giveUp(pending, made, claims);
       throw new UserException("--out " + target + ": " + e.getFile() + " is a file, not a directory; give another --out");
     } catch (IllegalArgumentException e) {
-      giveUp(pending, made);
+      giveUp(pending, made, claims);
       throw new UserException("--out " + target + ": " + e.getMessage());
     } catch (IOException e) {
-      giveUp(pending, made);
+      giveUp(pending, made, claims);
       throw new UserException("--out " + target + ": cannot be written (" + reason(e) + "); give another --out");
     } catch (UserException e) {
-      giveUp(pending, made);
+      giveUp(pending, made, claims);
       throw e;
     }
   }
 
   /// Undoes what [#open] did before it refused.
-  private static void giveUp(@Nullable PendingRun pending, List<Path> made) {
+  private static void giveUp(@Nullable PendingRun pending, List<Path> made, List<Path> claims) {
     try {
+      for (Path claim : claims) {
+        Directories.delete(claim);
+      }
       if (pending != null) {
         pending.close();
       }
@@ -134,11 +161,12 @@ final class RunDirectories implements AutoCloseable {
     }
   }
 
-  private static RunDirectories withData(PendingRun pending, ExperimentPlan plan, List<Path> made) {
+  private static RunDirectories withData(PendingRun pending, ExperimentPlan plan, List<Path> made, List<Path> claims) {
     Configuration configuration = plan.base();
     String text = configuration.text("data.dir");
     boolean isTemporary = text.equals("-");
     String origin = "data.dir " + text;
+    Map<Path, String> named = new LinkedHashMap<>();
     try {
       Path data;
       if (isTemporary) {
@@ -147,6 +175,7 @@ final class RunDirectories implements AutoCloseable {
       } else {
         data = Path.of(text).toAbsolutePath().normalize();
         prepare(origin, data, made);
+        named.put(data.toRealPath(), origin);
       }
       for (PlannedCell cell : plan.cells()) {
         List<Path> roots = NodeDirectories.roots(cell.configuration());
@@ -156,12 +185,17 @@ final class RunDirectories implements AutoCloseable {
         for (Path root : roots) {
           origin = NodeDirectories.KEY + " " + root;
           prepare(origin, root, made);
+          named.putIfAbsent(root.toRealPath(), origin);
           checkDirectIo(NodeDirectories.KEY, root, root, cell.configuration());
         }
       }
+      for (Map.Entry<Path, String> each : named.entrySet()) {
+        claims.add(claim(each.getValue(), each.getKey()));
+        pending.note(claims.getLast());
+      }
       Path first = plan.cells().stream().limit(1).flatMap(cell -> NodeDirectories.roots(cell.configuration()).stream())
           .findFirst().orElse(data);
-      return new RunDirectories(pending, data, first, isTemporary, configuration.booleanOf("data.keep"), made);
+      return new RunDirectories(pending, data, first, isTemporary, configuration.booleanOf("data.keep"), made, claims);
     } catch (TemporaryDirectory.UnusableException e) {
       throw new UserException(e.getMessage() + ", or set data.dir");
     } catch (FileAlreadyExistsException e) {
@@ -194,6 +228,9 @@ final class RunDirectories implements AutoCloseable {
 
   /// Creates a data directory that the user named, unless it exists and is empty.
   private static void prepare(String origin, Path directory, List<Path> made) throws IOException {
+    if (Files.exists(directory.resolve(CLAIM))) {
+      throw claimed(origin);
+    }
     if (Files.isDirectory(directory)
         && !hasOnly(directory, LOST_AND_FOUND + "|" + PreparedDirectory.PREFIX + ".*")) {
       throw new UserException(origin + " is not empty; give an empty or a new directory");
@@ -201,6 +238,20 @@ final class RunDirectories implements AutoCloseable {
     made.addAll(0, missing(directory));
     Files.createDirectories(directory);
     Files.delete(Files.createTempFile(directory, "writable-", ".tmp"));
+  }
+
+  /// A data directory is empty between two cells, so only this shows that a run uses it.
+  private static Path claim(String origin, Path directory) throws IOException {
+    try {
+      return Files.createDirectory(directory.resolve(CLAIM));
+    } catch (FileAlreadyExistsException _) {
+      throw claimed(origin);
+    }
+  }
+
+  private static UserException claimed(String origin) {
+    return new UserException(origin + " belongs to another run; give another directory, or if that run was killed, "
+        + "clean up with ./rumbench leftovers");
   }
 
   /// Refuses a data directory that lacks the direct I/O that the cell needs.
@@ -384,6 +435,9 @@ final class RunDirectories implements AutoCloseable {
   @Override
   public void close() throws IOException {
     pending.close();
+    for (Path claim : claims) {
+      Directories.delete(claim);
+    }
     if (isDataOurs) {
       Directories.delete(data);
     }

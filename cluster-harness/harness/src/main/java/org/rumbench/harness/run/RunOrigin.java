@@ -81,12 +81,7 @@ record RunOrigin(RunRecord record, RunInputs inputs) {
   /// What differs in a run that is about to start, each as `name recorded / now`.
   List<String> differences(Provenance now) {
     Provenance then = record.provenance();
-    List<SetupDifference> all = new ArrayList<>();
-    String core = BuildDigest.withoutOptionalModules();
-    String build = core.equals(inputs.build()) ? core : BuildDigest.current();
-    all.add(then.commit().equals(now.commit())
-        ? new SetupDifference("build", inputs.build(), build, false)
-        : new SetupDifference("commit", then.commit(), now.commit(), false));
+    List<SetupDifference> all = new ArrayList<>(List.of(builds(now.commit())));
     all.addAll(SetupDifference.ofMachines(then, now));
     Set<String> keys = new TreeSet<>(then.configuration().keySet());
     // A default that only one build knows is part of that build.
@@ -102,6 +97,25 @@ record RunOrigin(RunRecord record, RunInputs inputs) {
     }
     keys.forEach(key -> all.add(new SetupDifference(
         key, then.configuration().getOrDefault(key, ""), now.configuration().getOrDefault(key, ""), false)));
+    return words(all);
+  }
+
+  /// The differences in the build and the plugins alone, which are all that a simulation depends on.
+  List<String> softwareDifferences(String commit) {
+    String plugins = record.provenance().configuration().getOrDefault(Plugins.FILES, "");
+    return words(List.of(
+        builds(commit), new SetupDifference(Plugins.FILES, plugins, String.join(", ", Plugins.used()), false)));
+  }
+
+  private SetupDifference builds(String commit) {
+    String core = BuildDigest.withoutOptionalModules();
+    String build = core.equals(inputs.build()) ? core : BuildDigest.current();
+    return record.provenance().commit().equals(commit)
+        ? new SetupDifference("build", inputs.build(), build, false)
+        : new SetupDifference("commit", record.provenance().commit(), commit, false);
+  }
+
+  private static List<String> words(List<SetupDifference> all) {
     return all.stream().filter(each -> !Objects.equals(each.base(), each.candidate()))
         .map(each -> each.words().replaceAll("\\b([0-9a-f]{12})[0-9a-f]{28,}", "$1")).toList();
   }

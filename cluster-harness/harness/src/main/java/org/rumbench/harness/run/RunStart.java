@@ -150,14 +150,23 @@ record RunStart(
       return List.of();
     }
     List<String> differences = origin.differences(now);
-    if (checkpoint != null && !differences.isEmpty()) {
+    refuseResumeWith(differences);
+    return differences.isEmpty()
+        ? List.of("setup: the recorded build, machine, plugins and settings")
+        : differences.stream().map(each -> "differs (recorded / now): " + each).toList();
+  }
+
+  /// Refuses to add a simulation to a measured run that had another build or other plugins.
+  void requireSameSoftware(Home.Source source) {
+    refuseResumeWith(Objects.requireNonNull(origin).softwareDifferences(source.commit()));
+  }
+
+  private void refuseResumeWith(List<String> differences) {
+    if (origin != null && checkpoint != null && !differences.isEmpty()) {
       throw new UserException("cannot resume " + checkpoint.target() + " with another setup (recorded / now): "
           + String.join("; ", differences) + "; restore it"
           + (differences.stream().anyMatch(each -> each.startsWith("file system")) ? " (--set data.dir=DIR)" : "")
           + origin.pluginHint() + ", or start a new run").onOneLine();
     }
-    return differences.isEmpty()
-        ? List.of("setup: the recorded build, machine, plugins and settings")
-        : differences.stream().map(each -> "differs (recorded / now): " + each).toList();
   }
 }

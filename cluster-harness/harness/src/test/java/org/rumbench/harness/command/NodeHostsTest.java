@@ -174,6 +174,19 @@ class NodeHostsTest {
     refusal(local("early")).expectOneLine(2, "the clock of node-2 on 127.0.0.3 is ");
   }
 
+  /// The first three starts are those of the check of the hosts.
+  @Test
+  @Tag("deep")
+  void aBuildThatReachesTheHostsDuringARunIsNotMeasured() throws IOException {
+    Path classes = Files.createDirectories(directory.resolve("newer/org/rumbench"));
+    launcher("rebuilt", "[ $(wc -l <" + directory.resolve("pids") + ") -le 3 ] || touch " + classes + "/Newer.class",
+        ":" + directory.resolve("newer"));
+
+    refusal(local("rebuilt")).expect(1);
+
+    assertThat(record("run").cells().getFirst().marks().getFirst().reason()).contains("has another build");
+  }
+
   /// Nightly, because it waits out the silence and runs again. `CellAbortTest` has a cell that hangs, and `ResumeTest`
   /// a resume.
   @Test

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.harness.cell.FaultyFactory;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.planner.RunInputs;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunArchive;
@@ -178,6 +179,11 @@ class QuickstartTailsTest {
     output(0, "results pack " + run() + " " + home.resolve("run.zip"));
     assertThat(RunArchive.unpack(home.resolve("run.zip"), home).resolve(killed.getFileName())).doesNotExist();
     Files.writeString(tails, TAILS);
+    Path inputs = run().resolve(RunInputs.FILE);
+    String ofThisBuild = Files.readString(inputs);
+    Files.writeString(inputs, ofThisBuild.replaceFirst("build: .*", "build: another"));
+    assertThat(output(2, "run --resume " + run())).contains("cannot resume", "build another");
+    Files.writeString(inputs, ofThisBuild);
     assertHasBothAnswers(output(0, "run --resume " + run()));
   }
 

@@ -2,6 +2,7 @@ package org.rumbench.harness.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,29 @@ class BuildDigestTest {
 
     Files.write(file, new byte[] {2});
     assertThat(BuildDigest.of(directory.toString())).isNotEqualTo(BuildDigest.of(jar.toString()));
+  }
+
+  @Test
+  void aLibraryCountsIfItStandsBesideOurJars(@TempDir Path directory) throws IOException {
+    Path lib = Files.createDirectory(directory.resolve("lib"));
+    String classPath = String.join(File.pathSeparator,
+        jar(lib.resolve("rumbench-lsm.jar"), "org/rumbench/A.class", 1),
+        jar(lib.resolve("codec.jar"), "org/codec/B.class", 1),
+        jar(directory.resolve("plugin.jar"), "org/acme/C.class", 1));
+    String before = BuildDigest.of(classPath);
+
+    jar(directory.resolve("plugin.jar"), "org/acme/C.class", 2);
+    assertThat(BuildDigest.of(classPath)).isEqualTo(before);
+    jar(lib.resolve("codec.jar"), "org/codec/B.class", 2);
+    assertThat(BuildDigest.of(classPath)).isNotEqualTo(before);
+  }
+
+  private static String jar(Path jar, String name, int content) throws IOException {
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new ZipEntry(name));
+      out.write(content);
+    }
+    return jar.toString();
   }
 
   @Test

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,40 +139,6 @@ class KeptResultsTest {
   private List<Path> drafts() throws IOException {
     try (Stream<Path> entries = Files.list(out.getParent())) {
       return entries.filter(entry -> entry.getFileName().toString().startsWith(".")).toList();
-    }
-  }
-
-  private interface Deed {
-    void run() throws IOException;
-  }
-
-  /// A terminal that does something once a line begins with certain words.
-  private static final class Watched extends OutputStream {
-    private final StringBuilder text = new StringBuilder();
-    private final String words;
-    private Deed deed;
-
-    Watched(String words, Deed deed) {
-      this.words = words;
-      this.deed = deed;
-    }
-
-    PrintStream stream() {
-      return new PrintStream(this, true, StandardCharsets.UTF_8);
-    }
-
-    String text() {
-      return text.toString();
-    }
-
-    @Override
-    public void write(int letter) throws IOException {
-      text.append((char) letter);
-      if (!words.isEmpty() && text.toString().endsWith("\n" + words)) {
-        Deed once = deed;
-        deed = () -> {};
-        once.run();
-      }
     }
   }
 }

@@ -25,6 +25,7 @@ import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.harness.plan.sizing.DirectReads;
 import org.rumbench.harness.plan.store.MemoryBudget;
+import org.rumbench.harness.run.RunDirectories.Naming;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MetricValue;
 import org.rumbench.result.RunChecks;
@@ -86,7 +87,7 @@ class QuickstartMemoryTest {
       ExperimentPlan plan = plan("floor=true");
       assertThat(plan.base().text("storage")).isEqualTo("direct-reads");
       assertThat(PlanText.lines(plan)).anyMatch(line -> line.contains("with direct I/O, so the data go to"));
-      try (RunDirectories directories = RunDirectories.open(directory.resolve("run"), plan, false)) {
+      try (RunDirectories directories = RunDirectories.open(directory.resolve("run"), plan, Naming.GIVEN)) {
         assertThat(Machine.isInMemory(directories.data())).isFalse();
       }
     } finally {

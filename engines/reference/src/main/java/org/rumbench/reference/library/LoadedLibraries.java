@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +17,7 @@ import org.rumbench.reference.system.UserFile;
 /// The shared libraries that users' engines have brought into this process, as the dynamic loader found them. An
 /// adapter's own digest does not say which build of its engine ran.
 final class LoadedLibraries {
-  private static final Set<Path> DEPENDENCIES = new HashSet<>();
+  /// Taken at the loading, since a file may be rebuilt while its former version stays mapped.
   private static final Map<Path, String> COMMENTS = new HashMap<>();
 
   private LoadedLibraries() {}
@@ -31,15 +30,16 @@ final class LoadedLibraries {
     mapped().stream()
         .filter(file -> !before.contains(file) && !file.equals(library))
         .filter(file -> !file.startsWith(System.getProperty("java.home")))
-        .forEach(DEPENDENCIES::add);
+        .filter(Files::isRegularFile)
+        .forEach(file -> COMMENTS.put(file, new UserFile("loaded", file.toString()).comment()));
     return symbols;
   }
 
   /// A line with the name and digest of each dependency, the largest first.
   static synchronized List<String> comments() {
-    return DEPENDENCIES.stream().filter(Files::isRegularFile)
-        .sorted(Comparator.comparingLong(file -> -file.toFile().length()))
-        .map(file -> COMMENTS.computeIfAbsent(file, _ -> new UserFile("loaded", file.toString()).comment()))
+    return COMMENTS.entrySet().stream()
+        .sorted(Comparator.comparingLong(each -> -each.getKey().toFile().length()))
+        .map(Map.Entry::getValue)
         .toList();
   }
 

@@ -41,7 +41,11 @@ public final class ExternalModule {
 
   /// The jar that has to come first on the class path of a design's cell.
   public static Optional<Path> jar(String design, Configuration settings) {
-    return Optional.ofNullable(settings.texts().get(KeyNames.ENGINE_PREFIX + design + "." + LIBRARY))
-        .filter(path -> path.endsWith(".jar")).map(path -> Path.of(path).toAbsolutePath());
+    return library(design, settings).filter(path -> path.endsWith(".jar")).map(path -> Path.of(path).toAbsolutePath());
+  }
+
+  /// The option `library` of a design, if it has one.
+  public static Optional<String> library(String design, Configuration settings) {
+    return Optional.ofNullable(settings.texts().get(KeyNames.ENGINE_PREFIX + design + "." + LIBRARY));
   }
 }

@@ -143,7 +143,8 @@ public final class Plugins {
     return describe((url, _) -> Optional.of(pathOf(url)));
   }
 
-  static String identity(Path jar) {
+  /// The name and the digest of a file, as a run records them.
+  public static String identity(Path jar) {
     return jar.getFileName() + " sha256:" + digest(jar);
   }
 

@@ -49,14 +49,18 @@ public final class ExternalEngines {
 
   /// The name and digest of each such file of the cells, so that a resumed run notices a change.
   public static String files(List<PlannedCell> cells) {
+    return named(cells).flatMap(ExternalEngines::optionsFilesOrItself).filter(Files::isRegularFile)
+        .map(Plugins::identity).sorted().collect(Collectors.joining(", "));
+  }
+
+  /// The libraries and options files that the settings of the cells name.
+  public static Stream<Path> named(List<PlannedCell> cells) {
     return cells.stream().flatMap(cell -> cell.configuration().texts().entrySet().stream())
-        .filter(each -> ExternalModule.namesFile(each.getKey())).map(each -> Path.of(each.getValue())).distinct()
-        .flatMap(ExternalEngines::optionsFilesOrItself).filter(Files::isRegularFile)
-        .map(file -> file.getFileName() + " sha256:" + Plugins.digest(file)).sorted().collect(Collectors.joining(", "));
+        .filter(each -> ExternalModule.namesFile(each.getKey())).map(each -> Path.of(each.getValue())).distinct();
   }
 
   /// A database's directory stands for its OPTIONS files.
-  private static Stream<Path> optionsFilesOrItself(Path path) {
+  public static Stream<Path> optionsFilesOrItself(Path path) {
     File[] files = path.toFile().listFiles((_, name) -> name.matches("OPTIONS-\\d+"));
     return files == null ? Stream.of(path) : Stream.of(files).map(File::toPath);
   }

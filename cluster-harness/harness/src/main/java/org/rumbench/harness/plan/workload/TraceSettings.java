@@ -75,13 +75,18 @@ public final class TraceSettings {
   /// The replay of a planned cell. Refuses a file that has changed since planning.
   public static TraceReplay replay(Configuration settings) {
     Trace trace = BY_DIGEST.computeIfAbsent(settings.text(DIGEST), digest -> {
-      Trace opened = open(settings.texts().getOrDefault(FILE, settings.text(KEY)));
+      Trace opened = open(path(settings));
       if (!opened.digest().equals(digest)) {
         throw new UserException(KEY + " has changed since the run started; restore it, or start a new run");
       }
       return opened;
     });
     return new TraceReplay(trace, settings.doubleOf(SPEED), settings.booleanOf(TTL));
+  }
+
+  /// The file that a planned cell replays.
+  public static String path(Configuration settings) {
+    return settings.texts().getOrDefault(FILE, settings.text(KEY));
   }
 
   private static Trace open(String path) {
