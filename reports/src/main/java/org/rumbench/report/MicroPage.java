@@ -119,8 +119,8 @@ public final class MicroPage {
   }
 
   private static String scores(MicroAnswer answer) {
-    List<String> header = MicroAnswer.HEADER;
-    Table table = new Table("Means over the measured iterations", header);
+    List<String> header = answer.header();
+    Table table = new Table("Scores are means over the measured iterations", header);
     answer.rows().forEach(row -> table.row(row.getFirst(), row.subList(1, header.size())));
     return table.unfolded();
   }

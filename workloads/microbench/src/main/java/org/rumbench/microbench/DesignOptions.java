@@ -19,9 +19,8 @@ final class DesignOptions {
 
   private DesignOptions() {}
 
-  /// The JVM flags for `--set` arguments; refuses one that no design takes. A bare option is that of every design.
-  static List<String> flags(List<String> arguments, Collection<String> designs) {
-    Settings catalogue = Settings.of(Engines.all(), List.of());
+  /// The settings of `--set` arguments. A bare option is that of every design.
+  static Map<String, String> parse(List<String> arguments) {
     Map<String, String> given = new TreeMap<>();
     for (String argument : arguments) {
       String[] parts = argument.split("=", 2);
@@ -29,10 +28,21 @@ final class DesignOptions {
       String key = (parts[0].contains(".") ? "" : KeyNames.SHARED_PREFIX) + parts[0].strip();
       UserException.require(key.startsWith(KeyNames.ENGINE_PREFIX),
           "--set " + key + ": micro takes only engine options; ./rumbench engines --options lists them");
-      String text = catalogue.checked(key, parts[1], "--set " + parts[0]);
+      given.put(key, parts[1]);
+    }
+    return given;
+  }
+
+  /// The JVM flags for those settings; refuses one that no design takes.
+  static List<String> flags(Map<String, String> set, Collection<String> designs) {
+    Settings catalogue = Settings.of(Engines.all(set), List.of());
+    Map<String, String> given = new TreeMap<>();
+    for (Map.Entry<String, String> each : set.entrySet()) {
+      String key = each.getKey();
+      String text = catalogue.checked(key, each.getValue(), "--set " + key);
       UserException.require(catalogue.withoutShared(Map.of(key, text), List.copyOf(designs)).keySet().stream()
               .anyMatch(own -> designs.stream().anyMatch(design -> KeyNames.concerns(own, design))),
-          "--set " + parts[0] + ": no selected design has this option; add one with --engines");
+          "--set " + key + ": no selected design has this option; add one with --engines");
       given.put(key, text);
     }
     Map<String, String> options = new TreeMap<>();

@@ -1,6 +1,7 @@
 package org.rumbench.microbench;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -74,9 +75,10 @@ public class EngineBenchmark {
   /// Loads the records and does all background work.
   @Setup(Level.Trial)
   public void open() throws IOException {
-    engine = new OpenedEngine(design, DesignOptions.of(design), valueBytes);
+    Map<String, String> options = DesignOptions.of(design);
+    engine = new OpenedEngine(design, options, valueBytes);
     engine.load(records);
-    if (!Engines.named(design).isTestEngine()) {
+    if (!Engines.named(design, options).isTestEngine()) {
       checkLoaded();
     }
   }

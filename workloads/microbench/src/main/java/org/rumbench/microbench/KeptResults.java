@@ -1,6 +1,7 @@
 package org.rumbench.microbench;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -46,22 +47,37 @@ import org.rumbench.result.micro.MicroRun;
 /// @param directory   where it is
 /// @param start       when the run began
 /// @param commandLine what the user typed
-record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
+/// @param machine     the machine and the source, as of the start
+/// @param plugins     the plugins with their digests, as of the start
+record KeptResults(Path directory, ZonedDateTime start, String commandLine, Machine machine, List<String> plugins) {
   /// Makes the directory; `out` is empty for a new one among the others.
   static KeptResults at(String out, String arguments) throws IOException {
     ZonedDateTime start = ZonedDateTime.now(ZoneId.systemDefault());
     Path directory = out.isEmpty()
         ? store().resolve("micro-" + DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).format(start))
         : Path.of(out).toAbsolutePath();
-    if (Files.exists(directory)) {
-      throw new UserException(directory + " exists; give another --out");
-    }
     try {
-      Files.createDirectories(directory);
+      Files.createDirectories(directory.resolveSibling(""));
+      Path first = directory;
+      for (int number = 2; !isCreated(directory); number++) {
+        UserException.require(out.isEmpty(), directory + " exists; give another --out");
+        directory = first.resolveSibling(first.getFileName() + "-" + number);
+      }
     } catch (IOException e) {
       throw new UserException("results cannot be saved in " + directory + ": " + e + "; give another --out");
     }
-    return new KeptResults(directory, start, ("./rumbench micro " + arguments).strip());
+    Machine machine = Machine.look(Home.present(), Path.of(System.getProperty("java.io.tmpdir")));
+    return new KeptResults(directory, start, ("./rumbench micro " + arguments).strip(), machine, Plugins.used());
+  }
+
+  /// Of two processes that try this together, only one gets the directory.
+  private static boolean isCreated(Path directory) throws IOException {
+    try {
+      Files.createDirectory(directory);
+      return true;
+    } catch (FileAlreadyExistsException _) {
+      return false;
+    }
   }
 
   private static Path store() {
@@ -81,10 +97,9 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
   /// else can lose it.
   void keep(Collection<RunResult> results, List<String> failures, List<String> notApplicable, boolean isProfiled)
       throws IOException {
-    Machine machine = Machine.look(Home.present(), Path.of(System.getProperty("java.io.tmpdir")));
     SortedMap<String, String> configuration = new TreeMap<>();
-    if (!Plugins.used().isEmpty()) {
-      configuration.put(Plugins.FILES, String.join(", ", Plugins.used()));
+    if (!plugins.isEmpty()) {
+      configuration.put(Plugins.FILES, String.join(", ", plugins));
     }
     Provenance provenance = new Provenance(machine.commit(), machine.isDirty(), 1, machine.host(), machine.cpu(),
         machine.cores(), machine.memoryBytes(), machine.kernel(), machine.filesystem(), machine.javaVersion(),

@@ -25,6 +25,7 @@ import org.rumbench.harness.cell.Profiler;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.engines.Plugins;
+import org.rumbench.harness.run.InputFiles;
 
 /// The program behind `./rumbench micro`: JMH's own command line, with the JVM flags that the code under measurement
 /// needs. The results are kept as a run directory with a page.
@@ -65,16 +66,22 @@ public final class Main {
       if (listed(parsed, given)) {
         return 0;
       }
-      Selection selection = new Selection(options(given, parsed.isQuick(), null));
+      Selection selection =
+          new Selection(options(given, parsed.isQuick(), null), DesignOptions.parse(parsed.set()));
       selection.check(parsed.parameterNames(given));
-      List<String> optionFlags = selection.flagsOf(parsed.set());
+      List<String> optionFlags = selection.flags();
       Plugins.notices().forEach(notice -> System.err.println("rumbench: " + notice));
       ProcessMeter.notices().stream().filter(notice -> notice.contains("is not checked"))
           .forEach(notice -> System.err.println("rumbench: " + notice));
+      InputFiles inputs = new InputFiles();
+      inputs.watchClassPath();
+      for (Path file : selection.files()) {
+        inputs.watch(file);
+      }
       KeptResults kept = KeptResults.at(parsed.out(), redacted(arguments));
       try {
         Options options = options(given, parsed.isQuick(), parsed.isProfiled() ? kept.directory() : null);
-        return measure(withFlags(options, optionFlags), kept);
+        return measure(new Selection(withFlags(options, optionFlags), selection.set()), inputs, kept);
       } catch (RunnerException e) {
         System.err.println("rumbench: " + e.getMessage() + (kept.hasLog() ? "; see " + kept.log() : ""));
         return 1;
@@ -114,15 +121,16 @@ public final class Main {
     return true;
   }
 
-  private static int measure(Options options, KeptResults kept) throws IOException, RunnerException {
-    Selection selection = new Selection(options);
+  private static int measure(Selection selection, InputFiles inputs, KeptResults kept)
+      throws IOException, RunnerException {
     List<Options> passes = selection.passes();
-    List<RunResult> results = Passes.run(passes, kept.log());
+    List<RunResult> results = Passes.run(passes, inputs, kept.log());
     List<String> failed = passes.stream().flatMap(pass -> new Expected(pass).without(results).stream()).toList();
     if (!results.isEmpty()) {
-      kept.keep(results, failed, selection.notApplicable(), isSlowedDown(options));
+      kept.keep(results, failed, selection.notApplicable(), isSlowedDown(selection.options()));
     }
-    failed.forEach(each -> System.err.println("FAILED " + each + ": " + kept.log() + " says why"));
+    String reason = inputs.change().map(Exception::getMessage).orElse(kept.log() + " says why");
+    failed.forEach(each -> System.err.println("FAILED " + each + ": " + reason));
     return failed.isEmpty() ? 0 : 1;
   }
 

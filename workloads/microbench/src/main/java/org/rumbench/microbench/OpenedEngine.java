@@ -19,19 +19,23 @@ import org.rumbench.store.EngineStore;
 import org.rumbench.store.Store;
 
 /// A design on real files, in a directory that goes with it, with numbered records: keys of 16 B that scatter, values
-/// of one length. It calls the engine itself, since the store's copies are not to be measured. Any thread may write,
-/// one at a time as an engine demands, and read with its own [Reader].
+/// of one length that do not compress. It calls the engine itself, since the store's copies are not to be measured.
+/// Any thread may write, one at a time as an engine demands, and read with its own [Reader].
 final class OpenedEngine implements AutoCloseable {
   static final int KEY_BYTES = 16;
+  /// Values start at different offsets of so many random bytes, which is far more than a codec sees at once.
+  private static final int OFFSETS = 4 << 20;
 
   private final UnsafeBuffer key = new UnsafeBuffer(new byte[KEY_BYTES]);
-  private final UnsafeBuffer value;
+  private final UnsafeBuffer randomBytes;
+  private final int valueBytes;
   private final WriteBatch batch = new WriteBatch();
   private final Reader ownReader;
   private final Path directory = Files.createTempDirectory("rumbench");
   private final EngineStore store;
   private final StorageEngine engine;
   private long version;
+  private int valueOffset;
 
   /// The buffers of one thread's reads.
   static final class Reader {
@@ -45,12 +49,17 @@ final class OpenedEngine implements AutoCloseable {
 
   /// Opens `design` with the settings of a [Store].
   OpenedEngine(String design, Map<String, String> settings, int valueBytes) throws IOException {
-    byte[] incompressible = new byte[valueBytes];
+    byte[] incompressible = new byte[OFFSETS + valueBytes];
     new RandomStream(1).nextBytes(incompressible);
-    this.value = new UnsafeBuffer(incompressible);
+    this.randomBytes = new UnsafeBuffer(incompressible);
+    this.valueBytes = valueBytes;
     this.ownReader = new Reader(valueBytes);
     this.store = (EngineStore) Store.open(design, directory, settings);
     this.engine = store.engine();
+  }
+
+  Path directory() {
+    return directory;
   }
 
   /// Writes the records 0 to `count`, exclusively, and does all background work.
@@ -69,8 +78,8 @@ final class OpenedEngine implements AutoCloseable {
   /// Writes a record, handed to the operating system; waits while writes stall.
   synchronized WriteStatus put(long number) {
     point(key, number);
-    value.putLong(0, number);
-    batch.clear().put(key, 0, KEY_BYTES, ++version, 0, value, 0, value.capacity());
+    valueOffset = (valueOffset + valueBytes) % OFFSETS;
+    batch.clear().put(key, 0, KEY_BYTES, ++version, 0, randomBytes, valueOffset, valueBytes);
     WriteStatus status = engine.write(batch, Durability.BUFFERED, failure -> {});
     while (status == WriteStatus.STALLED) {
       Thread.onSpinWait();

@@ -3,6 +3,7 @@ package org.rumbench.microbench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,13 +19,15 @@ import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.util.UnCloseablePrintStream;
+import org.rumbench.harness.run.InputFiles;
 
 /// Several runs of JMH as one: the files of `-o` and `-rff` get all of them, where each run would replace the last.
 final class Passes {
   private Passes() {}
 
   /// The passes have the same options for output. JMH's output goes to `log`, and to the terminal only with `-v`.
-  static List<RunResult> run(List<Options> passes, Path log) throws IOException, RunnerException {
+  /// Benchmarks that end after one of the `inputs` has changed have no result.
+  static List<RunResult> run(List<Options> passes, InputFiles inputs, Path log) throws IOException, RunnerException {
     Options options = passes.getFirst();
     List<RunResult> results = new ArrayList<>();
     boolean isVerbose = options.verbosity().hasValue() && !options.getOutput().hasValue();
@@ -34,10 +37,11 @@ final class Passes {
       OutputFormat full = OutputFormatFactory.createFormatInstance(
           new UnCloseablePrintStream(out, UTF_8), options.verbosity().orElse(Defaults.VERBOSITY));
       int total = passes.stream().mapToInt(pass -> new Expected(pass).count()).sum();
-      Progress progress = new Progress(full, System.out, total);
+      PrintStream lines = isVerbose ? new PrintStream(OutputStream.nullOutputStream(), false, UTF_8) : System.out;
+      Progress progress = new Progress(full, lines, inputs, total);
       try {
         for (Options pass : passes) {
-          results.addAll(new Runner(pass, isVerbose ? full : progress).run());
+          new Runner(pass, progress).run().stream().filter(progress::isUsable).forEach(results::add);
         }
       } finally {
         progress.endUnfinished();

@@ -3,6 +3,8 @@ package org.rumbench.microbench;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -12,16 +14,20 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.format.OutputFormat;
 import org.rumbench.analysis.text.Units;
+import org.rumbench.harness.run.InputFiles;
 
 /// Prints one line per benchmark: its name when it starts, and its score when it ends. JMH's format gets everything.
 final class Progress implements OutputFormat {
   private final OutputFormat full;
   private final PrintStream terminal;
+  private final InputFiles inputs;
   private final int total;
+  private final Set<BenchmarkParams> usable = new HashSet<>();
   private int started;
   private boolean isLineOpen;
 
-  Progress(OutputFormat full, PrintStream terminal, int total) {
+  Progress(OutputFormat full, PrintStream terminal, InputFiles inputs, int total) {
+    this.inputs = inputs;
     this.full = full;
     this.terminal = terminal;
     this.total = total;
@@ -46,15 +52,21 @@ final class Progress implements OutputFormat {
   @Override
   public void endBenchmark(@Nullable BenchmarkResult result) {
     full.endBenchmark(result);
-    if (result != null) {
+    if (result != null && inputs.change().isEmpty()) {
+      usable.add(result.getParams());
       Result<?> score = result.getPrimaryResult();
       endLine(Units.number(score.getScore()) + " " + score.getScoreUnit());
     }
   }
 
+  /// Whether a benchmark ended while its inputs were still those of the start.
+  boolean isUsable(RunResult result) {
+    return usable.contains(result.getParams());
+  }
+
   /// Ends the line of a benchmark that got no score. [#close] cannot, since every fork calls it.
   void endUnfinished() {
-    endLine("failed");
+    endLine(inputs.change().map(change -> "dropped; " + change.getMessage()).orElse("failed"));
   }
 
   private void endLine(String outcome) {

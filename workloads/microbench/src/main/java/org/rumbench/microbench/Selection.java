@@ -4,6 +4,7 @@ import static org.rumbench.microbench.MicroArguments.DESIGN;
 import static org.rumbench.microbench.MicroArguments.RECORDS;
 import static org.rumbench.microbench.MicroArguments.VALUE_BYTES;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,11 +21,13 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.engines.Engines;
+import org.rumbench.harness.plan.engines.ExternalModule;
 
 /// The benchmarks, designs and parameters that JMH's options select, and whether they fit each other.
 ///
 /// @param options with a value for `design`
-record Selection(Options options) {
+/// @param set     the settings of `--set`, which may define named designs
+record Selection(Options options, Map<String, String> set) {
   private static final String SCAN = "EngineBenchmark\\.scan$";
   /// Their state is that of one thread, or a store for each thread.
   private static final Set<String> SINGLE_THREADED = Set.of(BareReadBenchmark.class.getName(),
@@ -64,7 +67,7 @@ record Selection(Options options) {
           + (known.isEmpty() ? "none" : String.join(", ", known)));
     }
     for (String design : values(DESIGN)) {
-      obstacle(Engines.named(design)).ifPresent(why -> {
+      obstacle(Engines.named(design, set)).ifPresent(why -> {
         throw new UserException(design + " needs options to start, which only ./rumbench run takes: " + why);
       });
     }
@@ -74,12 +77,17 @@ record Selection(Options options) {
   }
 
   /// The JVM flags for the arguments of `--set`; refuses them where a selected benchmark would ignore them.
-  List<String> flagsOf(List<String> set) {
+  List<String> flags() {
     boolean isOfEngines = new Expected(options).benchmarks().stream()
         .allMatch(benchmark -> benchmark.getUserClassQName().equals(EngineBenchmark.class.getName()));
     UserException.require(set.isEmpty() || (isOfEngines && options.getForkCount().orElse(1) > 0),
         "--set applies only to the forks of EngineBenchmark; select no other benchmark, and leave out -f 0");
     return DesignOptions.flags(set, values(DESIGN));
+  }
+
+  /// The libraries and options files that the forks read.
+  List<Path> files() {
+    return set.keySet().stream().filter(ExternalModule::namesFile).map(set::get).map(Path::of).toList();
   }
 
   private void checkRange(String name, int min, int max) {
@@ -113,7 +121,7 @@ record Selection(Options options) {
     if (!new Expected(others).benchmarks().isEmpty()) {
       passes.add(others);
     }
-    String[] ordered = values(DESIGN).stream().filter(Selection::scans).toArray(String[]::new);
+    String[] ordered = values(DESIGN).stream().filter(this::scans).toArray(String[]::new);
     if (ordered.length > 0) {
       passes.add(onlyScans().param(DESIGN, ordered).build());
     }
@@ -126,7 +134,7 @@ record Selection(Options options) {
     return scans;
   }
 
-  private static boolean scans(String design) {
-    return Engines.named(design).capabilities().contains(Capability.ORDERED_SCAN);
+  private boolean scans(String design) {
+    return Engines.named(design, set).capabilities().contains(Capability.ORDERED_SCAN);
   }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
@@ -116,7 +117,7 @@ class MainTest {
   @Test
   void aForkOpensItsDesignWithTheOptionsOfItsFlags() {
     String property = "rumbench.engine.leveled.levelMultiplier";
-    assertThat(DesignOptions.flags(List.of("levelMultiplier=1000"), List.of("leveled", "bitcask")))
+    assertThat(DesignOptions.flags(DesignOptions.parse(List.of("levelMultiplier=1000")), List.of("leveled", "bitcask")))
         .containsExactly("-D" + property + "=1000");
     System.setProperty(property, "1");
     try {
@@ -221,6 +222,66 @@ class MainTest {
     assertThat(run.allowsComparison()).isTrue();
     assertThat(List.of(csv, log)).allSatisfy(file -> assertThat(file).content(StandardCharsets.UTF_8)
         .contains("EngineBenchmark.put", "EngineBenchmark.scan"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 1000})
+  void theValuesDoNotCompress(int valueBytes) throws IOException {
+    int records = 2000;
+    try (OpenedEngine engine = new OpenedEngine("leveled", Map.of("engine.leveled.compression", "zstd",
+        "engine.leveled.memtableBytes", "64k"), valueBytes)) {
+      engine.load(records);
+
+      try (Stream<Path> files = Files.walk(engine.directory())) {
+        Stream<Path> tables = files.filter(file -> file.toString().endsWith(".table"));
+        assertThat(tables.mapToLong(file -> file.toFile().length()).sum())
+            .isGreaterThan(records * valueBytes * 9L / 10);
+      }
+    }
+  }
+
+  @Test
+  @Tag("deep")
+  void aNamedDesignIsSampledWithItsPercentiles(@TempDir Path directory) throws IOException {
+    Path out = directory.resolve("out");
+    String text = micro(0, out, "EngineBenchmark.scan --engines zstd,log --records 100 -bm sample"
+        + " -f 1 -wi 0 -i 1 -r 50ms --set engine.zstd.design=leveled --set engine.zstd.compression=zstd"
+        + " --set engine.log.design=bitcask");
+
+    assertThat(text).containsPattern(" p50 +p99 +p99.9").contains("zstd.compression=zstd", "log has no ordered scans");
+    Map<String, Double> others = MicroRun.load(out).results().getFirst().others();
+    List<List<String>> rows = Files.readAllLines(out.resolve(RunStore.SUMMARY_FILE)).stream()
+        .map(row -> List.of(row.split(",", -1))).toList();
+    Map.of("p50", "p0.50", "p99", "p0.99", "p99.9", "p0.999").forEach((column, ofJmh) ->
+        assertThat(Double.valueOf(rows.getLast().get(rows.getFirst().indexOf(column))))
+            .isEqualTo(others.get(ofJmh + ", ns/op")));
+  }
+
+  @Test
+  @Tag("deep")
+  void aPluginThatIsRebuiltLeavesOnlyTheScoresBefore(@TempDir Path directory) throws IOException {
+    Path jar = Path.of(WatchedDesign.jar(directory));
+    String first = Plugins.digest(jar);
+    String[] arguments = ("EngineBenchmark.present --engines leveled --records 10,20" + IN_THIS_JVM
+        + " --plugins " + jar + " --out " + directory.resolve("out")).split(" ", -1);
+
+    String text = printed(1, () -> {
+      System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8) {
+        @Override
+        public void print(String line) {
+          if (line.startsWith("[2/2]")) {
+            assertThat(jar.toFile().delete()).isTrue();
+          }
+          super.print(line);
+        }
+      });
+      return Main.run(arguments);
+    });
+
+    assertThat(text).contains(jar + ": changed during the run");
+    MicroRun run = MicroRun.load(directory.resolve("out"));
+    assertThat(run.results()).singleElement().matches(result -> result.parameters().containsValue("10"));
+    assertThat(run.provenance().configuration().get(Plugins.FILES)).endsWith(first);
   }
 
   @Test

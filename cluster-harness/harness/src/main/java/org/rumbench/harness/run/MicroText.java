@@ -14,7 +14,7 @@ public final class MicroText {
   public static String render(MicroRun run) {
     MicroAnswer answer = new MicroAnswer(run);
     // An empty last column aligns every number to the right.
-    List<List<String>> rows = Stream.concat(Stream.of(MicroAnswer.HEADER), answer.rows().stream())
+    List<List<String>> rows = Stream.concat(Stream.of(answer.header()), answer.rows().stream())
         .map(row -> Stream.concat(row.stream(), Stream.of("")).toList()).toList();
     StringBuilder text = new StringBuilder(RunText.wrap(answer.parameters()));
     text.append('\n').append(TextTable.render(rows, 2)).append('\n');

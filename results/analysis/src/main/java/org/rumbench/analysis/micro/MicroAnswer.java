@@ -20,9 +20,6 @@ import org.rumbench.result.micro.MicroRun;
 
 /// What a result of the microbenchmarks says, in the words that its page and the terminal share.
 public final class MicroAnswer {
-  /// The headings of [#rows].
-  public static final List<String> HEADER =
-      List.of("benchmark", "of", "score", "error (99.9 %)", "against the best", MicroAnswer.ALLOCATION);
   /// The condition that is too long for [#parameters].
   public static final String JVM_FLAGS = "JVM flags";
   /// The condition with the engine options that were set.
@@ -143,6 +140,13 @@ public final class MicroAnswer {
         .collect(Collectors.joining(" · "));
   }
 
+  /// The headings of [#rows].
+  public List<String> header() {
+    return Stream.of(List.of("benchmark", "of", "score", "error (99.9 %)"),
+        MicroPercentile.in(run).stream().map(MicroPercentile::title).toList(),
+        List.of("against the best", ALLOCATION)).flatMap(List::stream).toList();
+  }
+
   /// A row for each score.
   public List<List<String>> rows() {
     return groups.stream().flatMap(group -> group.results().stream().map(result -> row(group, result))).toList();
@@ -151,10 +155,12 @@ public final class MicroAnswer {
   private List<String> row(MicroGroup group, MicroResult result) {
     Double error = result.error();
     Double allocatedBytes = allocatedBytes(result);
-    return List.of(group.title(), name(group, result), score(result),
-        error == null ? NONE : "± " + Units.number(error),
-        group.results().size() == 1 ? NONE : String.join(", ", placing(group, result).lines()),
-        allocatedBytes == null ? NONE : String.format(Locale.ROOT, "%,.1f", allocatedBytes));
+    List<String> row = new ArrayList<>(List.of(group.title(), name(group, result), score(result)));
+    row.add(error == null ? NONE : "± " + Units.number(error));
+    MicroPercentile.in(run).forEach(percentile -> row.add(percentile.of(result).map(Units::number).orElse(NONE)));
+    row.add(group.results().size() == 1 ? NONE : String.join(", ", placing(group, result).lines()));
+    row.add(allocatedBytes == null ? NONE : String.format(Locale.ROOT, "%,.1f", allocatedBytes));
+    return row;
   }
 
   static @Nullable Double allocatedBytes(MicroResult result) {

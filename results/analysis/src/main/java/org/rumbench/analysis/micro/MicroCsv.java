@@ -37,6 +37,7 @@ public final class MicroCsv {
     columns.put("mode", MicroGroup::mode);
     columns.put("score", MicroResult::score);
     columns.put("error", MicroResult::error);
+    MicroPercentile.in(run).forEach(each -> columns.put(each.title(), result -> each.of(result).orElse(null)));
     columns.put("unit", MicroResult::unit);
     columns.put("forks", result -> MicroGroup.conditions(result).get("forks"));
     columns.put("disturbed-forks", result -> MicroGroup.forks(result).stream().filter(MicroFork::isDisturbed).count());
