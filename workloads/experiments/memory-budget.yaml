@@ -29,4 +29,4 @@ settings:
 phases: [max]
 figures: [memory-peak]
 goals:
-  - {name: peak memory, designs: [leveled, universal], figure: memory-peak, of: value, atMost: 268435456}
+  - {name: peak memory, designs: [leveled, universal], figure: memory-peak, of: value, atMost: 256MiB}

@@ -119,4 +119,4 @@ goals:
   - {name: "cold scan of 4 KiB values, ahead", point: scan-ahead, designs: [wisckey], againstPoint: scan-plain, figure: max-throughput, atLeast: 3}
   - {name: "cached point read, in memory", point: mapped, designs: [memory], figure: max-throughput, atLeast: 1}
   - {name: "cached point read, LZ4", point: lz4, designs: [memory], figure: max-throughput, atLeast: 0.5}
-  - {name: memory bound of 256 MiB, point: small-memory, designs: [memory], figure: memory-peak, of: value, atMost: 281857229}
+  - {name: memory bound of 256 MiB, point: small-memory, designs: [memory], figure: memory-peak, of: value, atMost: 268.8MiB}

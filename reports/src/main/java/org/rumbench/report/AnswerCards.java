@@ -15,6 +15,7 @@ import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricWords;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
@@ -22,6 +23,7 @@ import org.rumbench.analysis.text.Units;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.analysis.verdict.SweepAxis;
+import org.rumbench.analysis.verdict.SweptKeys;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.BarCard;
 import org.rumbench.report.draw.CurveCard;
@@ -30,7 +32,6 @@ import org.rumbench.report.draw.PairCard;
 import org.rumbench.report.draw.Panels;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
-import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 
 /// The small pictures of the first screen, with their figures as a table.
@@ -44,7 +45,8 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   private static final double BUDGET_TOLERANCE = 0.05;
 
   /// Cards without a warning come first. Their values have the rivals of the `answer`.
-  static AnswerCards of(View view, List<Metric> asked, ValueTable answer) {
+  static AnswerCards of(View whole, List<Metric> asked, ValueTable answer) {
+    View view = whole.ofWorkloads();
     Rivals rivals = answer.rivals();
     List<Metric> metrics = asked.stream().filter(metric -> !repeatsBudget(view, metric))
         .sorted(Comparator.comparing(metric -> isInDoubt(view, metric)))
@@ -59,8 +61,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     if (view.points().size() > 1 && rivals.kind() == Rivals.Kind.BASELINE) {
       return RatioCards.ofBaselines(view, metrics);
     }
-    boolean isPrepared = view.run().cells().stream().anyMatch(AgedStore::isPrepared);
-    if (view.points().size() == 2 && view.designs().size() > 1 && !isPrepared) {
+    if (view.points().size() == 2 && view.designs().size() > 1) {
       return pairs(view, metrics);
     }
     // Named points have no order, and their names do not fit below a small chart.
@@ -189,7 +190,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
 
   private static AnswerCards curves(View view, List<Metric> metrics) {
     Optional<SweepAxis> axis = SweepAxis.of(view.run());
-    String key = axis.map(SweepAxis::key).orElse(view.run().experiment().sweepKeys().getFirst());
+    String key = axis.map(SweepAxis::key).orElse(SweptKeys.all(view.run()).getFirst());
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     SequencedMap<String, Figures.Key> legend = new LinkedHashMap<>();
     Table table = new Table("Median of the repeats",
@@ -212,39 +213,15 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   }
 
   static String unit(View view, Metric metric) {
-    String unit = switch (metric.key()) {
-      case "engine-write", "table-write" -> "file bytes per byte written" + perReplica(view);
-      case "cluster-write" -> "file bytes of all replicas per byte written";
-      case "cluster-space", "cluster-space-mean" -> "bytes of all replicas per live byte";
-      case "cluster-space-peak" -> "allocated bytes of all replicas per live byte";
-      case "cluster-file-reads" -> "file reads of all replicas per get";
-      case "stale-reads" -> "% of reads";
-      case "file-reads" -> "file reads per get";
-      case "scan-file-reads" -> "file reads per scan";
-      case "request-file-reads" -> "file reads per get or scan, at one replica";
-      case "disk-reads" -> "per get";
-      case "scan-disk-reads" -> "per scan";
-      case "request-disk-reads" -> "per get or scan, at one replica";
-      case "cluster-disk-reads" -> "of all replicas per get";
-      case "read-bytes" -> "file bytes per byte returned";
-      case "read-before-write" -> "file bytes per write" + perReplica(view);
-      case "engine-space" -> "disk bytes per live byte" + perReplica(view);
-      case "engine-space-mean" -> "used bytes per live byte" + perReplica(view);
-      case "engine-space-peak" -> "allocated bytes per live byte" + perReplica(view);
-      case "memory-peak-per-node" -> "MiB per node";
-      case "memory-fixed" -> "MiB per node: memtables, caches";
-      case "memory-per-key" -> "bytes, without any index in a cache";
-      default -> metric.unit() + (metric.isLatency() ? load(view, metric) : "");
-    };
+    boolean hasReplicas = !view.run().cells().stream().allMatch(cell -> cell.target().equals("engine"));
+    String words = metric.words().chartUnit();
+    String unit = (hasReplicas ? words : words.replace(MetricWords.PER_REPLICA, ""))
+        + (metric.isLatency() ? load(view, metric) : "");
     boolean isModelled = metric.isTimed() && view.run().cells().stream().anyMatch(Cell::isSimulated);
     boolean isEmulated = metric.isTimed() && view.run().cells().stream().anyMatch(Cell::hasEmulatedDisk);
     return (isModelled ? "modelled " : isEmulated ? "emulated " : "")
         + unit + (Headlines.hasBinding(view.summaries(), List.of(metric)) ? " · RocksDB: Java binding" : "")
         + (metric.isMoreBetter() ? " · higher is better" : "");
-  }
-
-  private static String perReplica(View view) {
-    return view.run().cells().stream().allMatch(cell -> cell.target().equals("engine")) ? "" : ", per replica";
   }
 
   /// The rate at which a latency was measured, and whether an update includes a read.

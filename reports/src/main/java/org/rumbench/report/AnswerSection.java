@@ -13,11 +13,12 @@ import org.rumbench.analysis.answer.Subtitle;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.answer.Unfinished;
 import org.rumbench.analysis.answer.ValueTable;
+import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.LoadInterval;
 import org.rumbench.analysis.metric.Metric;
-import org.rumbench.analysis.metric.Ageings;
+import org.rumbench.analysis.verdict.SweptKeys;
 import org.rumbench.analysis.warning.RunWarnings;
 import org.rumbench.analysis.warning.Warning;
 import org.rumbench.report.draw.AnswerPicture;
@@ -193,7 +194,7 @@ final class AnswerSection {
 
   /// Named points are no sweep.
   private static boolean isSweep(View view) {
-    return view.points().size() > 1 && !view.run().experiment().sweepKeys().contains(Goal.POINT);
+    return view.points().size() > 1 && !SweptKeys.all(view.run()).contains(Goal.POINT);
   }
 
   private static boolean isOneDefault(View view) {

@@ -93,7 +93,8 @@ final class GridCards {
     if (designs.isEmpty() || metric.isTimed()) {
       return false;
     }
-    return designs.stream().allMatch(own -> (OF_WRITES.contains(metric) && AgedStore.hasFewWrites(own.shown()))
+    return designs.stream().allMatch(own ->
+        (OF_WRITES.contains(metric) && AgedStore.hasFewWrites(own.source(metric).shown()))
         || view.summaries().stream().anyMatch(other -> Value.isSyncedTwin(metric, own, other)));
   }
 

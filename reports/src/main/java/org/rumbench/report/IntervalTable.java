@@ -7,8 +7,8 @@ import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.analysis.metric.MetricFamily;
-import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.BlockInterval;
@@ -21,7 +21,7 @@ final class IntervalTable {
   static String html(View view) {
     List<Metric> metrics = Intervals.METRICS.stream()
         .filter(metric -> !metric.equals(Metric.CLUSTER_WRITE) && metric.family() != MetricFamily.REQUEST_READS)
-        .map(metric -> SimulatedDisks.shown(view.run(), metric)).distinct()
+        .map(metric -> MetricChoice.of(view.run(), metric)).distinct()
         .filter(metric -> view.summaries().stream().anyMatch(each -> interval(metric, each).isPresent()))
         .toList();
     if (metrics.isEmpty()) {

@@ -21,13 +21,13 @@ import org.rumbench.analysis.answer.StudyView;
 import org.rumbench.analysis.answer.Subtitle;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.statistics.MedianInterval;
+import org.rumbench.analysis.verdict.SweptKeys;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Text;
-import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Phase;
@@ -161,9 +161,11 @@ public final class ReportPage {
         + Page.folded("Operations and resource use by phase", PhaseTables.html(view))));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study, answer)));
     body.append(DriversSection.html(run));
-    if (!run.experiment().sweepKeys().isEmpty() && run.cells().stream().noneMatch(AgedStore::isPrepared)) {
-      body.append(Page.section("sweep", "Sweep", false, SweepSection.html(view)
-          + (view.points().size() > 1 ? TradeSection.html(view) : "")));
+    View swept = view.ofWorkloads();
+    boolean hasSweep = swept.points().equals(view.points()) || !SweptKeys.ofSweeps(view.run()).isEmpty();
+    if (!run.experiment().sweepKeys().isEmpty() && hasSweep) {
+      body.append(Page.section("sweep", "Sweep", false, SweepSection.html(swept)
+          + (swept.points().size() > 1 ? TradeSection.html(swept) : "")));
     }
     body.append(FlameSection.html(run, extras.files));
     body.append(Page.section("outcomes", "Errors", false, PhaseTables.errors(view)));

@@ -7,6 +7,7 @@ import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.analysis.verdict.SweepAxis;
+import org.rumbench.analysis.verdict.SweptKeys;
 import org.rumbench.report.draw.Choice;
 
 /// Any metric over any swept option, those that the experiment asks for first.
@@ -18,7 +19,7 @@ final class SweepSection {
     int number = 0;
     // Without lines, the markers of crossed values look alike, and the curves over a quantity have the same data.
     boolean hasCurves = SweepAxis.of(view.run()).isPresent();
-    for (String key : view.run().experiment().sweepKeys()) {
+    for (String key : SweptKeys.all(view.run())) {
       if (hasCurves && SweepAxis.of(view.run(), key).isEmpty()) {
         continue;
       }

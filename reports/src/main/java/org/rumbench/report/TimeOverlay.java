@@ -101,7 +101,10 @@ record TimeOverlay(View view, Map<String, SortedMap<Double, Double>> tails) {
     if (curves.isEmpty()) {
       return;
     }
-    String title = column.title + ", over time" + (point.isEmpty() ? "" : ": " + view.label(point));
+    boolean isOffered = column.isThroughput() && view.at(point).stream()
+        .flatMap(summary -> phases(summary.shown(), true).stream()).noneMatch(Phase::isClosedLoop);
+    String title = (isOffered ? "Offered rate" : column.title) + ", over time"
+        + (point.isEmpty() ? "" : ": " + view.label(point));
     String words = Names.list(names.stream().map(PhaseNames::of).toList());
     String xTitle = "seconds of "
         + (names.size() > 2 ? names.size() + " phases" : "the " + words + (names.size() > 1 ? " phases" : " phase"))

@@ -24,7 +24,7 @@ import org.rumbench.result.TimelineRow;
 
 /// Throughput and latency over time, one figure per design and sweep point, with the events that explain them.
 final class TimeSection {
-  private static final List<Figures.Key> LEGEND = List.of(new Figures.Key("s0", "throughput"), new Figures.Key("s2 solid",
+  private static final List<Figures.Key> LEGEND = List.of(new Figures.Key("s0", "answered"), new Figures.Key("s2 solid",
       "p50"),
       new Figures.Key("s6 solid", "p99"), new Figures.Key("s11 solid thin", "max"), new Figures.Key("errorkey", "unsuccessful"),
       new Figures.Key("paused", "amplification: dips are deliberate pauses"));
@@ -77,7 +77,7 @@ final class TimeSection {
       List<TimelineRow> whole = whole(cell, rows);
       List<DroppedRounds> dropped =
           cell.phases().stream().flatMap(phase -> DroppedRounds.of(phase, phase.beginSeconds()).stream()).toList();
-      TimeChart chart = new TimeChart("Throughput, latency and events over time of " + summary.name(), rows,
+      TimeChart chart = new TimeChart("Request rate, latency and events over time of " + summary.name(), rows,
           cell.events(), whole,
           cell.phases().stream().collect(Collectors.toMap(Phase::name, Phase::beginSeconds)), axes, dropped);
       List<Figures.Key> keys =
@@ -88,7 +88,7 @@ final class TimeSection {
       List<Figures.Key> legend = WarningLegend.append(keys,
           List.of(summary.shownRepeat()), WarningLegend.timedMetrics(view));
       html.append(view.figures().half(
-          summary.name() + ", repeat " + cell.repeat() + ". Throughput"
+          summary.name() + ", repeat " + cell.repeat() + ". Request rate"
               + (cell.events().isEmpty() ? " and latency" : ", latency and background work") + " over time",
           view.conditions().of(List.of(summary)), Svg.design(view.style(summary.design())), legend, chart,
           table(whole, cell, view.isLarge())));

@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
-import org.rumbench.analysis.metric.Saturation;
-import org.rumbench.analysis.metric.SimulatedDisks;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.analysis.metric.Uncertainty;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.verdict.Placing;
@@ -45,8 +44,7 @@ final class TradeSection {
     Choice choice = new Choice("trade", "Trade-off");
     for (Trade trade : TRADES) {
       if (view.run().experiment().showsTimings() || !trade.y().isTimed()) {
-        Metric y = Saturation.shown(view.run().cells(), SimulatedDisks.shown(view.run(), trade.y()));
-        figure(view, choice, new Trade(Headlines.shown(view.run(), trade.x()), y));
+        figure(view, choice, new Trade(MetricChoice.of(view.run(), trade.x()), MetricChoice.of(view.run(), trade.y())));
       }
     }
     return choice.html();

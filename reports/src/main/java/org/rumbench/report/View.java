@@ -42,15 +42,20 @@ record View(
     return new View(run, timeline, histograms, summaries, new Figures(Conditions.whiskers(run)), new Conditions(run));
   }
 
+  /// This view without the points that only aged a store for the others.
+  View ofWorkloads() {
+    return new View(run, timeline, histograms, CellSummary.ofWorkloads(run), figures, conditions);
+  }
+
   /// The conditions of a chart that draws the whole run.
   String conditionsOfAll() {
     return conditions.of(summaries);
   }
 
-  /// The conditions of a chart that draws every value of these metrics.
+  /// The conditions of a chart that draws every value of these metrics: those of the cells that measured them.
   String conditionsOf(Collection<Metric> metrics) {
-    return conditions.of(summaries.stream()
-        .filter(summary -> metrics.stream().anyMatch(metric -> summary.estimate(metric).isPresent())).toList());
+    return conditions.of(summaries.stream().flatMap(summary -> metrics.stream()
+        .filter(metric -> summary.estimate(metric).isPresent()).map(summary::source)).distinct().toList());
   }
 
   /// Style classes of a design, the same in every chart: one for its colour, and one for the design itself, by which

@@ -47,7 +47,7 @@ public record TimeChart(
   }
 
   private static final String PHASE = "phase";
-  private static final String THROUGHPUT = "throughput, op/s";
+  private static final String THROUGHPUT = "answered, op/s";
   private static final String P50 = "p50, ms";
   private static final String P99 = "p99, ms";
   private static final String MAX = "max, ms";

@@ -36,7 +36,7 @@ public record ForecastFigure(
       case SETTLED_SPACE -> settled.space().allocatedOverLiveRatio();
       case AVERAGE_SPACE -> space == null ? null : Ratio.of(space.averageBytes(), (double) settled.space().liveBytes());
       case PEAK_SPACE -> space == null || space.replicaPeak() != null
-          ? GoalFigure.peakSpace(cell, SpaceUse::peakOfReplica)
+          ? SpaceUse.peak(cell, SpaceUse::peakOfReplica)
           : space.peakOfSum(settled.space().liveBytes());
     };
   }

@@ -19,7 +19,7 @@ public enum OperationGroup {
   }
 
   /// The operation types of the group of that name, or the one operation type itself.
-  static List<String> named(String name) {
+  public static List<String> named(String name) {
     return Arrays.stream(values()).filter(group -> group.name().equals(name)).findFirst()
         .map(OperationGroup::operations).orElse(List.of(name));
   }

@@ -2,6 +2,8 @@ package org.rumbench.result;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,5 +60,17 @@ public record SpaceUse(
   /// The rows of a cell after its load.
   static Stream<TimelineRow> counted(String cellId, List<TimelineRow> rows) {
     return rows.stream().filter(row -> row.cell().equals(cellId) && !row.phase().equals(Phase.LOAD));
+  }
+
+  /// One of a cell's two peaks of space, given the live bytes at the end of its window.
+  public static @Nullable Double peak(Cell cell, BiFunction<SpaceUse, Long, @Nullable Double> peak) {
+    SpaceUse space = cell.space();
+    if (space == null) {
+      return null;
+    }
+    Optional<Amplification> end = space.countedPeakBytes() == null
+        ? cell.amplification(Layer.ENGINE, Amplification.SETTLED)
+        : cell.comparable(Layer.ENGINE);
+    return end.map(each -> peak.apply(space, each.space().liveBytes())).orElse(null);
   }
 }

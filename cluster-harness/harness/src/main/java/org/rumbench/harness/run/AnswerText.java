@@ -12,8 +12,8 @@ import org.rumbench.analysis.answer.ValueTable.Field;
 import org.rumbench.analysis.answer.ValueTable.Row;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.analysis.metric.MetricFamily;
-import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.verdict.Placing;
 
 /// The [ValueTable] for the terminal.
@@ -138,7 +138,7 @@ final class AnswerText {
     }
     Metric metric = table.metrics().get(index);
     boolean isOfReads = metric.family() == MetricFamily.GET_READS || metric.family() == MetricFamily.SCAN_READS;
-    if (isOfReads && !SimulatedDisks.countsReads(metric)) {
+    if (isOfReads && !MetricChoice.countsDiskReads(metric)) {
       return RunText.wrap(column.unit(), BRIEF_HEADING_WIDTH).lines().toList();
     }
     boolean needsNoUnit = Headlines.impliesUnit(metric) && !column.unit().equals(ValueTable.MEAN_AND_PEAK);

@@ -422,7 +422,6 @@ public final class PlanText {
     LinkedHashSet<String> notices = new LinkedHashSet<>();
     notices.addAll(plan.notices());
     notices.addAll(WriteBuffers.notices(plan.cells()));
-    notices.addAll(plan.experiment().goalNotices());
     // The planner has its own notice on the number of threads.
     Set<String> used = Stream.concat(
         Stream.of(Concurrency.THREAD_COUNT), plan.cells().stream().flatMap(OperationText::usedProperties))

@@ -46,7 +46,7 @@ public final class ScalingStudy implements Study {
       Key.count("scaling.cooldownSeconds", 3, "least time from the end of a change to the next").onlyIf(NODE_RATE);
   private static final Key<Long> MIN = Key.count("scaling.minNodes", 0, "fewest nodes; 0: cluster.nodes").onlyIf(NODE_RATE);
   private static final Key<Long> MAX = Key.positive("scaling.maxNodes", 8, "most nodes").onlyIf(NODE_RATE);
-  static final MetricSpec PEAK_RATE = metric("peak-rate", "Peak offered load", "op/s", Direction.NONE);
+  static final MetricSpec PEAK_RATE = metric("peak-rate", "Peak offered rate", "op/s", Direction.NONE);
   static final MetricSpec INITIAL_NODES = metric("initial-nodes", "Nodes at the start", "", Direction.NONE);
   static final MetricSpec PEAK_NODES = metric("peak-nodes", "Nodes at the peak", "", Direction.NONE);
   static final MetricSpec FINAL_NODES = metric("final-nodes", "Nodes at the end", "", Direction.NONE);
@@ -84,7 +84,7 @@ public final class ScalingStudy implements Study {
   @Override
   public Optional<StudyPlan> plan(Configuration settings) {
     return Optional.of(new StudyPlan(NODE_RATE, Set.of(Need.MEMBERSHIP_CHANGES, Need.GENERATED_WORKLOAD),
-        Map.of("membership", "follows the offered load"), null));
+        Map.of("membership", "follows the offered rate"), null));
   }
 
   @Override

@@ -14,9 +14,13 @@ import org.rumbench.analysis.answer.ValueTable.Column;
 import org.rumbench.analysis.answer.ValueTable.Field;
 import org.rumbench.analysis.answer.ValueTable.Orientation;
 import org.rumbench.analysis.answer.ValueTable.Row;
+import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.ClusterCosts;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.text.Units;
@@ -33,9 +37,20 @@ import org.rumbench.result.RunRecord;
 /// value is left out, and so is a table without columns.
 public final class DetailTables {
   /// `meaning` may be empty.
-  private record Heading(String name, Metric metric, String meaning) {
+  private record Heading(String name, String unit, Metric metric, String meaning) {
+    Heading(String name, Metric metric, String meaning) {
+      this(name, metric.unit(), metric, meaning);
+    }
+
     Heading(String name, Metric metric) {
       this(name, metric, "");
+    }
+
+    /// In the words that the metric declares.
+    static Heading of(Metric metric) {
+      Column column = Column.of(metric);
+      String fullUnit = metric.words().chartUnit();
+      return new Heading(column.name(), column.unit(), metric, fullUnit.equals(column.unit()) ? "" : fullUnit);
     }
   }
 
@@ -49,11 +64,11 @@ public final class DetailTables {
       new Heading("scan reads", Metric.SCAN_FILE_READS, "file reads per scan, on all replicas"),
       new Heading("read/write", Metric.READ_BEFORE_WRITE, "file bytes read before a write, to merge versions"),
       new Heading("space amp", Metric.ENGINE_SPACE_MEAN, "mean disk bytes per live byte, without preallocated space"),
-      new Heading("final space amp", Metric.ENGINE_SPACE,
-          "disk bytes per live byte at the end, one point of a compaction cycle"),
       new Heading("peak", Metric.ENGINE_SPACE_PEAK, "the most, with preallocated space"),
       new Heading("memory", Metric.MEMORY_PEAK_PER_NODE, "peak of a node"),
       new Heading("per key", Metric.MEMORY_PER_KEY, "indexes, filters and key directory, outside caches"));
+  private static final Heading FINAL_SPACE = new Heading("final space amp", Metric.ENGINE_SPACE,
+      "disk bytes per live byte at the end, one point of a compaction cycle");
   private static final List<Heading> MORE_COSTS = List.of(
       new Heading("read per get", Metric.FILE_BYTES),
       new Heading("read per scan", Metric.SCAN_FILE_BYTES),
@@ -73,8 +88,8 @@ public final class DetailTables {
       new Heading("with backlog", Metric.DRAINED_THROUGHPUT, "throughput including pending compaction"),
       new Heading("CPU per op", Metric.CPU_PER_OPERATION, "in that loop, the driver's included"),
       new Heading("drain", Metric.DRAIN_TIME, "the time to clear the backlog after the last phase"),
-      new Heading("load", Metric.RUN_THROUGHPUT, "that of the latency phase, in which a response counts from its "
-          + "intended start"));
+      new Heading("offered rate", Metric.RUN_THROUGHPUT, "that of the latency phase, as far as it was answered; a "
+          + "response counts from its intended start"));
   private static final Heading PUT =
       new Heading("put p99", Metric.PUT_P99, "an update without its read, which blind updates skip");
   private static final List<Heading> AT_REPLICA = List.of(
@@ -106,7 +121,7 @@ public final class DetailTables {
 
   /// All of them.
   public List<DetailTable> all() {
-    List<Heading> speed = Stream.of(THROUGHPUT, READS_AND_UPDATES, List.of(PUT)).flatMap(List::stream).toList();
+    List<Heading> speed = Stream.of(throughput(), READS_AND_UPDATES, List.of(PUT)).flatMap(List::stream).toList();
     List<DetailTable> tables = new ArrayList<>(List.of(amplification()));
     if (run.experiment().showsTimings()) {
       tables.add(table("Throughput and latency", false, speed, List.of()));
@@ -118,9 +133,8 @@ public final class DetailTables {
     // Studies have their own tables.
     List<Metric> listed = Stream.of(costs(), MORE_COSTS, speed, AT_REPLICA, ANOMALIES).flatMap(List::stream)
         .map(Heading::metric).toList();
-    Stream<Heading> others = Headlines.of(run).stream()
-        .filter(metric -> Metric.core().contains(metric) && !listed.contains(metric))
-        .map(metric -> new Heading(metric.key(), metric, metric.title()));
+    Stream<Heading> others =
+        ofAnswer().filter(metric -> Metric.core().contains(metric) && !listed.contains(metric)).map(Heading::of);
     tables.add(table("Further metrics", true, Stream.concat(MORE_COSTS.stream(), others).toList(), List.of()));
     return tables.stream().filter(each -> !each.table().isEmpty()).toList();
   }
@@ -143,17 +157,48 @@ public final class DetailTables {
           .ifPresent(space -> notes.add(cell.id() + " ends without live records, so without a final space "
               + "amplification; " + Units.dataSize((double) space.allocatedBytes()) + " remain"));
     }
+    notes.addAll(Ageings.note(run).stream().toList());
     return table("Amplification and memory", false, costs(), notes);
   }
 
+  /// A table of workloads has one quantity for the reads of gets and of scans.
   private List<Heading> costs() {
-    boolean showsFinalSpace = !Headlines.hasMeanSpace(run);
-    return COST.stream().filter(each -> showsFinalSpace || !each.metric.equals(Metric.ENGINE_SPACE)).toList();
+    boolean isOfWorkloads = WorkloadTable.fits(run);
+    return COST.stream().map(each -> {
+      boolean isOfReads = each.metric.equals(Metric.FILE_READS) || each.metric.equals(Metric.SCAN_FILE_READS);
+      Metric chosen = MetricChoice.of(run, isOfWorkloads && isOfReads ? Metric.REQUEST_FILE_READS : each.metric);
+      return chosen.equals(each.metric) ? each : chosen.equals(FINAL_SPACE.metric) ? FINAL_SPACE : Heading.of(chosen);
+    }).distinct().toList();
+  }
+
+  /// Some points may have a closed loop, although others have a saturation throughput.
+  private List<Heading> throughput() {
+    Metric chosen = MetricChoice.of(run, Metric.MAX_THROUGHPUT);
+    return Stream.concat(
+        Stream.of(chosen).filter(each -> !each.equals(Metric.MAX_THROUGHPUT)).map(Heading::of),
+        THROUGHPUT.stream().filter(each -> !each.metric.equals(Metric.RUN_THROUGHPUT) || isOpenLoop(Phase.RUN)))
+        .toList();
+  }
+
+  private boolean isOpenLoop(String phase) {
+    return run.cells().stream().flatMap(cell -> cell.phase(phase).stream()).anyMatch(each -> !each.isClosedLoop());
+  }
+
+  /// The metrics that an answer to the run may show.
+  private Stream<Metric> ofAnswer() {
+    List<Metric> usual = new ArrayList<>(Headlines.of(run));
+    usual.addAll(MetricChoice.of(run, MetricCatalogue.ofAnswer(run)));
+    if (WorkloadTable.fits(run)) {
+      usual.removeAll(WorkloadTable.READS);
+      usual.addAll(MetricChoice.of(run, List.of(Metric.ENGINE_WRITE_LOAD, Metric.LOAD_THROUGHPUT)));
+    }
+    usual.add(Metric.ENGINE_SPACE_PEAK);
+    return Stream.of(usual, ClusterCosts.leading(run), ClusterCosts.shown(run, usual)).flatMap(List::stream).distinct();
   }
 
   private DetailTable ofPhase(String phase) {
-    Stream<Heading> headings =
-        Stream.concat(Stream.of(new Heading("throughput", Metric.MAX_THROUGHPUT)), READS_AND_UPDATES.stream());
+    Heading rate = new Heading(isOpenLoop(phase) ? "offered rate" : "throughput", Metric.MAX_THROUGHPUT);
+    Stream<Heading> headings = Stream.concat(Stream.of(rate), READS_AND_UPDATES.stream());
     return table("Phase " + phase, true,
         headings.map(each -> new Heading(each.name, each.metric.in(phase))).toList(), List.of());
   }
@@ -166,9 +211,7 @@ public final class DetailTables {
     for (CellSummary summary : rivals.summaries()) {
       List<Field> fields = metrics.stream().map(metric -> Field.of(Value.alone(metric, summary))).toList();
       String name = isTimed ? Headlines.timed(summary.name()) : summary.name();
-      String errors = metrics.contains(Metric.MAX_THROUGHPUT) || metrics.contains(Metric.RUN_THROUGHPUT)
-          ? errors(summary)
-          : "";
+      String errors = !isMinor && metrics.stream().anyMatch(each -> each.unit().equals("op/s")) ? errors(summary) : "";
       rows.add(new Row("", name, summary.design(), withOneReason(fields), errors));
     }
     List<Field> floor = metrics.stream().map(this::floor).toList();
@@ -181,7 +224,7 @@ public final class DetailTables {
           + (run.floor().sweep() == null ? "" : ", at the first point"));
     }
     List<Column> columns =
-        headings.stream().map(each -> new Column(each.name, each.metric.unit().replace("×", ""))).toList();
+        headings.stream().map(each -> new Column(each.name, each.unit.replace("×", ""))).toList();
     String labelTitle = rows.stream().allMatch(row -> row.label().isEmpty()) ? "" : "outcomes";
     ValueTable table = new ValueTable(rivals, metrics, Orientation.METRICS_ACROSS, columns, rows, notes, labelTitle);
     return new DetailTable(title, isMinor, table.withNotes(withRepeats(table)), warnings(metrics));

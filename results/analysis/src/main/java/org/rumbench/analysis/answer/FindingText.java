@@ -30,6 +30,7 @@ import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.PointLabels;
+import org.rumbench.analysis.metric.Topic;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.analysis.verdict.PairVerdict;
@@ -82,7 +83,7 @@ final class FindingText {
   }
 
   private String winner(Metric metric, Lead lead) {
-    Topic topic = Topic.of(metric);
+    Topic topic = metric.words().topic();
     String best = names(metric, lead);
     String start = topic.isWorded() ? best + " " + topic.superlative
         : topic == Topic.THROUGHPUT ? best + " has the highest " + noun(metric) : label(metric) + ": " + best;
@@ -101,7 +102,7 @@ final class FindingText {
   }
 
   private String label(Metric metric) {
-    Topic topic = Topic.of(metric);
+    Topic topic = metric.words().topic();
     return topic.isWorded() ? topic.label : (metric.isMoreBetter() ? "Highest " : "Lowest ") + noun(metric);
   }
 
@@ -137,7 +138,7 @@ final class FindingText {
     List<CellSummary> values = sides(pairs);
     String factor = ratio(widest).filter(_ -> outcomes.size() == 1)
         .map(each -> ", by a factor of " + (pairs.size() > 1 ? "up to " : "") + each).orElse("");
-    Topic topic = Topic.of(metric);
+    Topic topic = metric.words().topic();
     if (outcomes.size() == 1 && (topic.isWorded() || topic == Topic.THROUGHPUT)) {
       String winner = (widest.isBetter() ? widest.subject() : widest.reference()).design();
       String loser = (widest.isBetter() ? widest.reference() : widest.subject()).design();
@@ -215,7 +216,7 @@ final class FindingText {
   }
 
   String noun(Metric metric) {
-    Topic topic = Topic.of(metric);
+    Topic topic = metric.words().topic();
     return topic.isWorded() ? topic.noun : fullNoun(metric);
   }
 

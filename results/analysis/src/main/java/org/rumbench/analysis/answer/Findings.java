@@ -13,6 +13,7 @@ import org.rumbench.analysis.answer.Finding.Undecided;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
+import org.rumbench.analysis.metric.Topic;
 import org.rumbench.analysis.verdict.PairVerdict;
 import org.rumbench.analysis.verdict.Rivals;
 import org.rumbench.analysis.warning.CpuContention;
@@ -26,7 +27,7 @@ final class Findings {
   /// The metrics that may be a finding, in the order of the findings: the `asked` ones, and then by [Topic].
   static List<Metric> inOrder(RunRecord run, List<Metric> asked, List<Metric> columns) {
     Stream<Metric> others = columns.stream().filter(metric -> metric.spec().direction() != Direction.NONE)
-        .sorted(Comparator.comparing(Topic::of));
+        .sorted(Comparator.comparing(metric -> metric.words().topic()));
     return Stream.concat(asked.stream(), others).distinct()
         .filter(metric -> metric.family() == MetricFamily.MEDIAN_LATENCY
             || CpuContention.sentences(run, List.of(metric)).isEmpty())
@@ -36,7 +37,7 @@ final class Findings {
   /// The columns that may follow the metrics which an experiment names. It was not set up for them, so they must have
   /// a topic and no warning.
   static List<Metric> others(List<Metric> named, ValueTable table, Rivals rivals) {
-    return table.metrics().stream().filter(metric -> named.isEmpty() || (Topic.of(metric) != Topic.OTHER
+    return table.metrics().stream().filter(metric -> named.isEmpty() || (metric.words().topic() != Topic.OTHER
         && rivals.measured(metric).stream().allMatch(each -> each.doubts(metric).isEmpty()))).toList();
   }
 

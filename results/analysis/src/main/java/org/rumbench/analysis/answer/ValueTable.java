@@ -32,18 +32,6 @@ public record ValueTable(
   public static final String FLOOR_NAME = "no-op engine";
   /// The unit of a column whose fields have a peak.
   public static final String MEAN_AND_PEAK = "mean (peak)";
-  private static final Map<Metric, String> UNITS = Map.ofEntries(
-      Map.entry(Metric.ENGINE_WRITE, "per client byte"),
-      Map.entry(Metric.FILE_READS, "file reads per get"),
-      Map.entry(Metric.REQUEST_FILE_READS, "per get or scan"),
-      Map.entry(Metric.SCAN_FILE_READS, "file reads per scan"),
-      Map.entry(Metric.DISK_READS, "per get"),
-      Map.entry(Metric.REQUEST_DISK_READS, "per get or scan"),
-      Map.entry(Metric.SCAN_DISK_READS, "per scan"),
-      Map.entry(Metric.CLUSTER_WRITE, "per client byte"),
-      Map.entry(Metric.CLUSTER_SPACE_MEAN, "per live byte"),
-      Map.entry(Metric.CLUSTER_FILE_READS, "file reads per client get"),
-      Map.entry(Metric.CLUSTER_DISK_READS, "per client get"));
 
   /// What the columns are.
   public enum Orientation {
@@ -58,8 +46,7 @@ public record ValueTable(
     /// The heading of a metric.
     public static Column of(Metric metric) {
       String name = Headlines.noun(metric).replace(" latency ", " ").replace("mean space", "space");
-      String unit = name.equals("space amplification") ? "per live byte" : metric.unit();
-      return new Column(name, UNITS.getOrDefault(metric, unit));
+      return new Column(name, name.equals("space amplification") ? "per live byte" : metric.words().unit());
     }
 
     /// Name and unit, for a data table.

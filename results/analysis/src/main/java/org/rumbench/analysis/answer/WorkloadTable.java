@@ -18,10 +18,10 @@ import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Footprint;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.metric.Saturation;
-import org.rumbench.analysis.metric.SimulatedDisks;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Names;
 import org.rumbench.analysis.verdict.Rivals;
@@ -29,7 +29,6 @@ import org.rumbench.analysis.warning.Absence;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.BaseDesign;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
 /// Builds the table of a run whose points are workloads: a row per metric and workload, and a column per design.
@@ -38,7 +37,7 @@ final class WorkloadTable {
       Map.of(Metric.ENGINE_WRITE, Metric.ENGINE_WRITE_LOAD, Metric.MAX_THROUGHPUT, Metric.LOAD_THROUGHPUT);
   private static final String LOAD = "Load";
   /// The table's own row of reads stands for these.
-  private static final List<Metric> READS = List.of(Metric.FILE_READS, Metric.SCAN_FILE_READS, Metric.DISK_READS,
+  static final List<Metric> READS = List.of(Metric.FILE_READS, Metric.SCAN_FILE_READS, Metric.DISK_READS,
       Metric.SCAN_DISK_READS);
 
   /// The metrics that share the fields of a group of rows.
@@ -67,15 +66,15 @@ final class WorkloadTable {
     if (run.experiment().hasDistinctRows()) {
       sections.add(new Section("Memory per key, B", Metric.MEMORY_PER_KEY));
     }
-    Metric reads = SimulatedDisks.shown(run, Metric.REQUEST_FILE_READS);
-    String source = SimulatedDisks.countsReads(reads) ? "Disk" : "File";
+    Metric reads = MetricChoice.of(run, Metric.REQUEST_FILE_READS);
+    String source = MetricChoice.countsDiskReads(reads) ? "Disk" : "File";
     sections.add(new Section(source + " reads per get or scan, at one replica", reads));
     if (run.experiment().showsTimings()) {
-      sections.add(new Section("Throughput, op/s (higher is better)", Headlines.shown(run, Metric.MAX_THROUGHPUT)));
+      sections.add(new Section("Throughput, op/s (higher is better)", MetricChoice.of(run, Metric.MAX_THROUGHPUT)));
       sections.add(new Section("Read latency p99 / p99.9, ms", "%s / %s", List.of(Metric.READ_P99, Metric.READ_P999)));
     }
     for (Metric metric : named) {
-      if (!metrics().contains(Saturation.shown(run.cells(), metric)) && !READS.contains(metric) && !isOfLoad(metric)) {
+      if (!metrics().contains(MetricChoice.of(run, metric)) && !READS.contains(metric) && !isOfLoad(metric)) {
         String unit = metric.unit().matches("×?") ? "" : ", " + metric.unit();
         String direction = metric.isMoreBetter() ? " (higher is better)" : "";
         sections.add(new Section(Headlines.title(metric) + unit + direction, metric));
@@ -99,7 +98,7 @@ final class WorkloadTable {
   }
 
   static boolean isLoadAlone(Cell cell) {
-    return cell.isComplete() && cell.phases().stream().allMatch(phase -> phase.name().equals(Phase.LOAD));
+    return MetricChoice.onlyLoads(cell);
   }
 
   /// The metric, and those that stand for it in the row of the load or at a point with another method.
@@ -172,9 +171,11 @@ final class WorkloadTable {
     return rows;
   }
 
-  private static List<Metric> atPoint(List<CellSummary> point, List<Metric> metrics) {
+  /// Points may differ in their method for the throughput.
+  private List<Metric> atPoint(List<CellSummary> point, List<Metric> metrics) {
     List<Cell> cells = point.stream().flatMap(each -> each.cells().stream()).toList();
-    return metrics.stream().map(metric -> Saturation.shown(cells, metric)).toList();
+    return metrics.stream()
+        .map(metric -> metric.unit().equals("op/s") ? MetricChoice.of(run, cells, metric) : metric).toList();
   }
 
   /// Empty if no design has the first metric. The second of a pair is left out if no design has it.

@@ -6,9 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
-import org.rumbench.analysis.metric.SimulatedDisks;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.result.Cell;
@@ -27,12 +26,12 @@ final class WorkloadText {
 
   static List<String> sentences(RunRecord run, ValueTable table) {
     String timing = run.cells().stream().anyMatch(Cell::isSimulated) ? "modelled " : "";
-    Metric throughput = Headlines.shown(run, Metric.MAX_THROUGHPUT);
-    Metric reads = SimulatedDisks.shown(run, Metric.REQUEST_FILE_READS);
+    Metric throughput = MetricChoice.of(run, Metric.MAX_THROUGHPUT);
+    Metric reads = MetricChoice.of(run, Metric.REQUEST_FILE_READS);
     List<String> sentences = Stream.of(
             sentence(table, new Subject("write amplification", Metric.ENGINE_WRITE, Metric.ENGINE_WRITE_LOAD),
                 new Subject("mean space amplification", Metric.ENGINE_SPACE_MEAN)),
-            sentence(table, new Subject(SimulatedDisks.countsReads(reads) ? "disk reads" : "file reads", reads),
+            sentence(table, new Subject(MetricChoice.countsDiskReads(reads) ? "disk reads" : "file reads", reads),
                 new Subject(timing + "throughput", List.copyOf(WorkloadTable.withLoad(throughput)))),
             sentence(table, new Subject(timing + "read p99", Metric.READ_P99), new Subject("p99.9", Metric.READ_P999)))
         .filter(sentence -> !sentence.isEmpty()).toList();

@@ -92,6 +92,13 @@ public final class Ageings {
     return isLeftToAgeing(metric, cell) || (AgedStore.isAgeing(cell) && !metric.isUncountedIn(cell));
   }
 
+  /// Explains the values that a table of all cells lacks or repeats; empty without a prepared store.
+  public static Optional<String> note(RunRecord run) {
+    return Optional.of("prepared store: its ageing gives writes, space and memory per key to the workloads that write "
+        + "only overwrites, and reads to those that scan; it runs no gets itself")
+        .filter(_ -> !of(run).byId.isEmpty());
+  }
+
   /// Says where the numbers of a run come from, after a space; empty without a prepared store.
   public static String sentence(RunRecord run) {
     List<Cell> clones = run.cells().stream().filter(AgedStore::isPrepared).toList();

@@ -3,13 +3,13 @@ package org.rumbench.analysis.metric;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
-import org.rumbench.result.GoalFigure;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Layer;
@@ -74,9 +74,11 @@ final class CellValues {
 
   /// The peak of all nodes together, per live byte of all copies.
   static OptionalDouble peakOfSum(Cell cell) {
-    return Metric.ENGINE_SPACE_PEAK.of(cell).isEmpty()
-        ? OptionalDouble.empty()
-        : optional(GoalFigure.peakSpace(cell, SpaceUse::peakOfSum));
+    return Metric.ENGINE_SPACE_PEAK.of(cell).isEmpty() ? OptionalDouble.empty() : peakSpace(cell, SpaceUse::peakOfSum);
+  }
+
+  static OptionalDouble peakSpace(Cell cell, BiFunction<SpaceUse, Long, @Nullable Double> peak) {
+    return optional(cell.isComplete() ? SpaceUse.peak(cell, peak) : null);
   }
 
   /// The rate of a phase if its wait for compaction is a part of it. The load of an older run did not record that.
@@ -156,8 +158,8 @@ final class CellValues {
     return optional(phase.process() == null ? null : phase.process().compilerSeconds());
   }
 
-  static OptionalDouble openSeconds(Cell cell) {
-    return cell.phases().stream()
+  static OptionalDouble openSeconds(Stream<Phase> phases) {
+    return phases
         .flatMap(phase -> phase.latencies().stream())
         .filter(each -> each.operation().equals(Phase.OPEN) && each.kind() == LatencyKind.PROBE)
         .mapToDouble(each -> each.maxNanos() / 1e9)
@@ -165,7 +167,7 @@ final class CellValues {
   }
 
   static OptionalDouble openMebibytes(Cell cell) {
-    return openSeconds(cell).isEmpty()
+    return openSeconds(cell.phases().stream()).isEmpty()
         ? OptionalDouble.empty()
         : mebibytes(cell.ledger().stream()
             .filter(each -> each.layer() == Layer.ENGINE && cell.phase(each.window()).isPresent()

@@ -35,9 +35,8 @@ public final class ClusterCosts {
 
   /// The costs with which an answer begins; none unless the replication varies.
   public static List<Metric> leading(RunRecord run) {
-    List<Metric> ofReplica =
-        List.of(Metric.ENGINE_WRITE, Headlines.shown(run, Metric.ENGINE_SPACE_MEAN), Metric.FILE_READS);
-    return shown(run, SimulatedDisks.shown(run, ofReplica)).stream().filter(BY_REPLICA_METRIC::containsValue).toList();
+    List<Metric> ofReplica = List.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN, Metric.FILE_READS);
+    return shown(run, MetricChoice.of(run, ofReplica)).stream().filter(BY_REPLICA_METRIC::containsValue).toList();
   }
 
   /// The cluster's metrics in place of a replica's, if the replication varies.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.rumbench.analysis.metric.MetricFamily.Trait;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
@@ -20,12 +21,6 @@ public final class Headlines {
       Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK, Metric.FILE_READS, Metric.SCAN_FILE_READS,
       Metric.MEMORY_PEAK_PER_NODE, Metric.MEMORY_PER_KEY);
 
-  /// The keys of the metrics whose title names an amplification and nothing else.
-  private static final Set<String> AMPLIFICATIONS = Set.of("engine-write", "file-reads", "engine-space",
-      "engine-space-mean", "engine-space-peak", "flash.device-write", "ladder.space", "ladder.disk-load-space",
-      "cluster-write", "cluster-space", "cluster-space-mean", "cluster-space-peak", "engine-write-load");
-  private static final Metric THROUGHPUT_OF_RUN = Metric.MAX_THROUGHPUT.in(Phase.RUN);
-
   private Headlines() {}
 
   /// The headline metrics of a run. Without a phase called `run`, each other phase has its own latencies.
@@ -37,12 +32,12 @@ public final class Headlines {
     List<Metric> withoutScans = DEFAULT.stream().filter(each -> !each.equals(Metric.SCAN_FILE_READS)).toList();
     for (Metric metric : requested.isEmpty() ? withoutScans : requested) {
       if (!metric.isLatency() || !metric.isPerPhase() || phases.contains(Phase.RUN)) {
-        metrics.add(shown(run, metric));
+        metrics.add(metric);
       } else if (phases.size() <= MOST_PHASES) {
         phases.forEach(phase -> metrics.add(metric.in(phase)));
       }
     }
-    return SimulatedDisks.shown(run, withScans(run, List.copyOf(metrics)));
+    return MetricChoice.of(run, withScans(run, List.copyOf(metrics)));
   }
 
   /// Adds the file reads per scan, after those per get or else last, if some cell scans and no metric has that cost.
@@ -59,65 +54,20 @@ public final class Headlines {
     return List.copyOf(all);
   }
 
-  /// The metric itself; but a run that stored no mean space shows the space at the end, under that name, and one whose
-  /// only closed loop is the phase `run` shows the throughput of that. A [Saturation] replaces a closed loop.
-  public static Metric shown(RunRecord run, Metric metric) {
-    if (metric.equals(Metric.MAX_THROUGHPUT) && isClosedInRun(run)) {
-      return THROUGHPUT_OF_RUN;
-    }
-    return metric.equals(Metric.ENGINE_SPACE_MEAN) && !hasMeanSpace(run)
-        ? Metric.ENGINE_SPACE
-        : Saturation.shown(run.cells(), metric);
-  }
-
-  private static boolean isClosedInRun(RunRecord run) {
-    return run.cells().stream().flatMap(cell -> cell.closedLoop().stream()).map(Phase::name).distinct().toList()
-        .equals(List.of(Phase.RUN));
-  }
-
   public static boolean hasMeanSpace(RunRecord run) {
     return run.cells().stream().anyMatch(cell -> cell.sampledSpace().isPresent());
   }
 
   /// The title of a metric's card.
   public static String title(Metric metric) {
-    return switch (metric.key()) {
-      case "max-throughput", "run.throughput" -> "Throughput";
-      case "engine-write" -> "Write amplification";
-      case "cluster-write" -> "Cluster write amplification";
-      case "cluster-space" -> "Final cluster space amplification";
-      case "cluster-space-mean" -> "Cluster space amplification";
-      case "cluster-space-peak" -> "Peak cluster space amplification";
-      case "cluster-file-reads" -> "Cluster read amplification";
-      case "engine-write-load" -> "Write amplification of the load";
-      case "table-write" -> "Write amplification without WAL";
-      case "table-read" -> "SSTables per read";
-      case "file-reads", "request-file-reads" -> "Read amplification";
-      case "disk-reads", "request-disk-reads" -> "Disk reads";
-      case "scan-disk-reads" -> "Disk reads of scans";
-      case "cluster-disk-reads" -> "Cluster disk reads";
-      case "load-throughput" -> "Load throughput";
-      case "run-throughput" -> "Throughput in the latency phase";
-      case "scan-file-reads" -> "Read amplification of scans";
-      case "scan-file-bytes" -> "File bytes per scan";
-      case "read-bytes" -> "Read amplification in bytes";
-      case "file-bytes" -> "File bytes per get";
-      case "read-sources" -> "Sources per read";
-      case "read-before-write" -> "Read before write";
-      case "engine-space" -> "Final space amplification";
-      case "engine-space-mean" -> "Mean space amplification";
-      case "engine-space-peak" -> "Peak space amplification";
-      case "memory-peak-per-node" -> "Peak memory";
-      case "background-read" -> "Background reads";
-      case "false-positives" -> "False positives";
-      case "memory-fixed" -> "Fixed memory";
-      default -> metric.title().replace(" response ", " latency ").replace("Throughput, ", "Throughput in phase ");
-    };
+    return metric.words().title();
   }
 
-  /// Whether the title of a metric says enough without its unit.
+  /// Whether the title of a metric says enough without its unit, as that of a write or space amplification does.
   public static boolean impliesUnit(Metric metric) {
-    return AMPLIFICATIONS.contains(metric.key());
+    MetricFamily family = metric.family();
+    return metric.unit().equals("×")
+        && (family.has(Trait.LEDGER_WRITES) || family.has(Trait.SPACE) || family == MetricFamily.DEVICE_IO);
   }
 
   /// The name of a design beside its value of a metric.

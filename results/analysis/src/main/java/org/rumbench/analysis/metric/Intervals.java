@@ -36,7 +36,7 @@ public final class Intervals {
 
   /// Whether the cell has a steady window, and the metric is one that its blocks count.
   public static boolean isOfSteadyWindow(Metric metric, Cell cell) {
-    return (METRICS.contains(metric) || SCALED.contains(metric) || SimulatedDisks.countsReads(metric))
+    return (METRICS.contains(metric) || SCALED.contains(metric) || MetricChoice.countsDiskReads(metric))
         && cell.steadyWindow().isPresent() && !metric.family().isOfScans(cell);
   }
 
@@ -46,7 +46,7 @@ public final class Intervals {
       case WRITE -> window.map(SteadyWindow::write);
       case MEAN_SPACE -> window.map(SteadyWindow::space);
       case GET_READS, REQUEST_READS ->
-          window.map(each -> SimulatedDisks.countsReads(metric) ? each.diskReads() : each.fileReads());
+          window.map(each -> MetricChoice.countsDiskReads(metric) ? each.diskReads() : each.fileReads());
       case DISK_LOAD, SATURATION -> LoadInterval.of(metric, cell);
       default -> Optional.ofNullable(metric.spec().phase()).flatMap(cell::phase)
           .flatMap(phase -> metric.pairedFigure().flatMap(figure -> figure.interval(phase)));

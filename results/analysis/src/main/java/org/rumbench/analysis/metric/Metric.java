@@ -7,6 +7,7 @@ import static org.rumbench.analysis.metric.CellValues.optional;
 import static org.rumbench.analysis.metric.CellValues.reads;
 import static org.rumbench.analysis.metric.CellValues.response;
 import static org.rumbench.analysis.metric.CellValues.write;
+import static org.rumbench.analysis.metric.MetricWords.PER_REPLICA;
 import static org.rumbench.result.Direction.HIGHER;
 import static org.rumbench.result.Direction.LOWER;
 import static org.rumbench.result.MetricKind.COUNT;
@@ -32,7 +33,6 @@ import org.rumbench.result.Direction;
 import org.rumbench.result.DiskReads;
 import org.rumbench.result.ForecastFigure;
 import org.rumbench.result.ForecastKind;
-import org.rumbench.result.GoalFigure;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Layer;
@@ -48,6 +48,7 @@ import org.rumbench.result.PairedValue;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Ratio;
 import org.rumbench.result.ReadAmplification;
+import org.rumbench.result.SpaceUse;
 import org.rumbench.result.TableReads;
 import org.rumbench.result.TableWrites;
 
@@ -60,15 +61,18 @@ public final class Metric {
   /// Closed-loop rate.
   public static final Metric MAX_THROUGHPUT = paired(
       MetricSpec.of("max-throughput", "Throughput, max phase", "op/s", HIGHER, TIMED).inPhase(Phase.MAX),
-      PairedFigure.THROUGHPUT, 1);
+      PairedFigure.THROUGHPUT, 1)
+      .titled("Throughput").about(Topic.THROUGHPUT);
   /// Rate of loading, background work included.
   public static final Metric LOAD_THROUGHPUT = core("load-throughput", MetricFamily.LOAD_THROUGHPUT,
       "Throughput, load phase", "op/s", HIGHER, TIMED, Phase.LOAD,
-      CellValues::settledRate);
-  /// Achieved rate of the open loop.
+      CellValues::settledRate)
+      .titled("Load throughput");
+  /// The offered rate of the open loop, as far as it was answered.
   public static final Metric RUN_THROUGHPUT = core("run-throughput", MetricFamily.OPEN_LOOP_THROUGHPUT,
-      "Throughput, run phase", "op/s", HIGHER, TIMED, Phase.RUN,
-      phase -> OptionalDouble.of(phase.answeredOperationsPerSecond()));
+      "Offered rate that was answered, run phase", "op/s", HIGHER, TIMED, Phase.RUN,
+      phase -> OptionalDouble.of(phase.answeredOperationsPerSecond()))
+      .titled("Offered rate").withUnits("op/s answered", "op/s answered");
   /// Median response of reads: read, else scan.
   public static final Metric READ_P50 =
       percentile("read-p50", "Read response p50", OperationGroup.READS, PairedStatistic.P50);
@@ -103,7 +107,8 @@ public final class Metric {
   /// Share of reads that returned less than had been acknowledged before they began: of the open loop, where all designs
   /// have the same rate, else of all measured phases together.
   public static final Metric STALE_READS = core("stale-reads", MetricFamily.OTHER,
-      "Stale reads", "%", LOWER, TIMED, CellValues::stalePercent);
+      "Stale reads", "%", LOWER, TIMED, CellValues::stalePercent)
+      .withUnits("%", "% of reads");
   /// Updates of the measured phases that another one overwrote without having read them; empty where none reads first.
   public static final Metric LOST_UPDATES = core("lost-updates", MetricFamily.OTHER,
       "Lost updates", "updates", LOWER, TIMED, CellValues::lostUpdates);
@@ -114,46 +119,58 @@ public final class Metric {
   /// Write amplification of the engines for the work that is the same for every design, background work included.
   public static final Metric ENGINE_WRITE = core("engine-write", MetricFamily.WRITE,
       "Write amplification, engine", "×", LOWER, COUNT,
-      cell -> write(cell, cell.comparable(Layer.ENGINE)));
+      cell -> write(cell, cell.comparable(Layer.ENGINE)))
+      .titled("Write amplification").withUnits("per client byte", "file bytes per byte written" + PER_REPLICA)
+      .about(Topic.WRITES);
   /// What synced writes cost storage, by the kernel's count.
   public static final Metric STORAGE_WRITE = core("storage-write", MetricFamily.KERNEL_WRITE,
       "Write amplification, storage, synced writes, upper bound", "×", LOWER, COUNT, SyncedWrites::perClientByte);
   /// Write amplification of the engines while loading, background work until settled included.
   public static final Metric ENGINE_WRITE_LOAD = core("engine-write-load", MetricFamily.LOAD_WRITE,
       "Write amplification, engine, loading", "×", LOWER, COUNT,
-      cell -> GoalFigure.LOAD_WRITE_AMPLIFICATION.of(cell, null, null));
+      LedgerValues::loadWrites)
+      .titled("Write amplification of the load");
   /// The same of the cluster.
   public static final Metric CLUSTER_WRITE = core("cluster-write", MetricFamily.WRITE,
       "Write amplification, cluster", "×", LOWER, COUNT,
-      cell -> write(cell, cell.comparable(Layer.CLUSTER)));
+      cell -> write(cell, cell.comparable(Layer.CLUSTER)))
+      .titled("Cluster write amplification").withUnits("per client byte", "file bytes of all replicas per byte written")
+      .about(Topic.CLUSTER_WRITES);
   /// What each replica of a store flushed and compacted, of stores whose commit log nobody counts.
   public static final Metric TABLE_WRITE = core("table-write", MetricFamily.WRITE,
       "Write amplification without WAL, engine", "×", LOWER, COUNT,
       cell -> optional(cell.comparable(Layer.ENGINE).filter(_ -> !cell.lacksWriteAmplification())
-          .map(Amplification::tableWrites).map(TableWrites::writtenOverClientRatio).orElse(null)));
+          .map(Amplification::tableWrites).map(TableWrites::writtenOverClientRatio).orElse(null)))
+      .titled("Write amplification without WAL").withUnits("×", "file bytes per byte written" + PER_REPLICA);
   /// Tables that a replica looks into for a point read, of the same stores.
   public static final Metric TABLE_READ = core("table-read", MetricFamily.OTHER_AMPLIFICATION,
       "Read amplification without memtables, engine: SSTables per read", "per read", LOWER, COUNT,
-      cell -> optional(cell.comparable(Layer.ENGINE).map(Amplification::tableReads).map(TableReads::tablesPerRead).orElse(null)));
+      cell -> optional(cell.comparable(Layer.ENGINE).map(Amplification::tableReads)
+          .map(TableReads::tablesPerRead).orElse(null)))
+      .titled("SSTables per read");
   /// Reads of files by a point read of an engine; what memory answers costs none.
   public static final Metric FILE_READS = core("file-reads", MetricFamily.GET_READS,
       "Read amplification, engine: file reads per get", "per read", LOWER, COUNT,
-      cell -> FileReads.perGet(cell, LedgerRow::readCalls));
+      cell -> FileReads.perGet(cell, LedgerRow::readCalls))
+      .titled("Read amplification").withUnits("file reads per get", "file reads per get").about(Topic.GETS);
   /// File bytes read by a point read of an engine.
   public static final Metric FILE_BYTES = core("file-bytes", MetricFamily.GET_BYTES,
       "Read amplification, engine: file bytes per get", "B", LOWER, COUNT,
       cell -> FileReads.omitAlignment(cell)
           ? OptionalDouble.empty()
-          : FileReads.perGet(cell, LedgerRow::readRequestedBytes));
+          : FileReads.perGet(cell, LedgerRow::readRequestedBytes))
+      .titled("File bytes per get");
   /// File bytes that an engine reads before it takes a write; 0 where writes are blind.
   public static final Metric READ_BEFORE_WRITE = core("read-before-write", MetricFamily.READ_BEFORE_WRITE,
       "Read before write, engine: file bytes per write", "B", LOWER, COUNT,
       cell -> ReadsBeforeWrites.of(cell, Layer.ENGINE).map(ReadsBeforeWrites::bytesPerWrite).map(OptionalDouble::of)
-          .orElse(OptionalDouble.empty()));
+          .orElse(OptionalDouble.empty()))
+      .titled("Read before write").withUnits("B", "file bytes per write" + PER_REPLICA);
   /// Memtables, tables and logs consulted by a point read of an engine.
   public static final Metric READ_SOURCES = core("read-sources", MetricFamily.LOOKUPS,
       "Read amplification, engine: sources per read", "per read", LOWER, COUNT,
-      cell -> reads(cell, ReadAmplification::sourcesPerRead));
+      cell -> reads(cell, ReadAmplification::sourcesPerRead))
+      .titled("Sources per read");
   /// Blocks touched by a point read of an engine, cached ones included.
   public static final Metric READ_BLOCKS = core("read-blocks", MetricFamily.LOOKUPS,
       "Read amplification in blocks", "per read", LOWER, COUNT,
@@ -163,20 +180,25 @@ public final class Metric {
       "Read amplification, engine: bytes read per byte returned", "×", LOWER, COUNT,
       cell -> FileReads.omitAlignment(cell)
           ? OptionalDouble.empty()
-          : reads(cell, ReadAmplification::transferredOverReturnedRatio));
+          : reads(cell, ReadAmplification::transferredOverReturnedRatio))
+      .titled("Read amplification in bytes").withUnits("×", "file bytes per byte returned");
   /// Space amplification of the engines after the work that is the same for every design: one point of a sawtooth.
   public static final Metric ENGINE_SPACE = core("engine-space", MetricFamily.FINAL_SPACE,
       "Space amplification, engine, final", "×", LOWER, COUNT,
-      cell -> engine(cell, each -> each.space().allocatedOverLiveRatio()));
+      cell -> engine(cell, each -> each.space().allocatedOverLiveRatio()))
+      .titled("Final space amplification").withUnits("×", "disk bytes per live byte" + PER_REPLICA)
+      .about(Topic.FINAL_SPACE);
   /// Largest space amplification of any replica, in the window of [#ENGINE_SPACE_MEAN].
   public static final Metric ENGINE_SPACE_PEAK = core("engine-space-peak", MetricFamily.PEAK_SPACE,
       "Space amplification, engine, peak", "×", LOWER, COUNT,
-      cell -> GoalFigure.PEAK_SPACE.of(cell, null, null));
+      cell -> CellValues.peakSpace(cell, SpaceUse::peakOfReplica))
+      .titled("Peak space amplification").withUnits("×", "allocated bytes per live byte" + PER_REPLICA);
   /// Space amplification of the cluster for the same work.
   public static final Metric CLUSTER_SPACE = core("cluster-space", MetricFamily.FINAL_SPACE,
       "Space amplification, cluster", "×", LOWER, COUNT,
       cell -> optional(cell.comparable(Layer.CLUSTER)
-          .map(each -> each.space().allocatedOverLiveRatio()).orElse(null)));
+          .map(each -> each.space().allocatedOverLiveRatio()).orElse(null)))
+      .titled("Final cluster space amplification").withUnits("×", "bytes of all replicas per live byte");
   /// Resident engine bytes per live byte.
   public static final Metric ENGINE_MEMORY = core("engine-memory", MetricFamily.OTHER_MEMORY,
       "Memory overhead, engine", "×", LOWER, COUNT,
@@ -190,8 +212,10 @@ public final class Metric {
       "Memory, engines, peak", "MiB", LOWER, COUNT,
       cell -> cell.memory() == null || cell.lacksMemory() ? OptionalDouble.empty() : mebibytes(cell.memory().peakBytes()));
   /// Time to open the store again.
-  public static final Metric OPEN_TIME = core("open-time", MetricFamily.OTHER,
-      "Recovery time", "s", LOWER, TIMED, CellValues::openSeconds);
+  public static final Metric OPEN_TIME = register(new Metric(
+      MetricSpec.of("open-time", "Recovery time", "s", LOWER, TIMED), MetricFamily.OTHER,
+      cell -> CellValues.openSeconds(cell.phases().stream()),
+      (cell, phase) -> CellValues.openSeconds(cell.phase(phase).stream()), _ -> OptionalDouble.empty(), null));
   /// Bytes read by opening the store again.
   public static final Metric OPEN_BYTES = core("open-bytes", MetricFamily.OTHER,
       "Bytes read by recovery", "MiB", LOWER, COUNT, CellValues::openMebibytes);
@@ -205,22 +229,26 @@ public final class Metric {
   /// Fsync calls per write of the open loop.
   public static final Metric SYNCS_PER_WRITE = register(new Metric(
       MetricSpec.of("syncs-per-write", "Fsyncs per write", "", LOWER, TIMED).inPhase(Phase.RUN),
-      MetricFamily.OTHER, (cell, phase) -> GoalFigure.SYNCS_PER_WRITE.of(cell, phase, null)));
-  /// See [GoalFigure#WRITE_OVER_FORECAST].
-  public static final Metric WRITE_OVER_FORECAST = core("write-over-forecast", MetricFamily.OTHER_AMPLIFICATION,
+      MetricFamily.OTHER, LedgerValues::syncsPerWrite));
+  /// Measured write amplification over what the design's own cost model said.
+  public static final Metric WRITE_OVER_FORECAST = core("write-over-forecast", MetricFamily.WRITE_OVER_MODEL,
       "Write amplification, measured over forecast", "×", Direction.NONE, COUNT,
-      cell -> GoalFigure.WRITE_OVER_FORECAST.of(cell, null, null));
-  /// See [GoalFigure#WRITE_OVER_CLEANING_COST].
+      LedgerValues::writeOverForecast);
+  /// Bytes of log and merges over those of the log, times 1 - u, where u is the share of what merges read that they
+  /// wrote again: 1 where a log is cleaned at the cost 1/(1-u) (Rosenblum and Ousterhout, TOCS 1992), hints and
+  /// manifests left aside.
   public static final Metric WRITE_OVER_CLEANING_COST = core("write-over-cleaning-cost",
-      MetricFamily.OTHER_AMPLIFICATION, "Write amplification over log cleaning cost", "×", Direction.NONE, COUNT,
-      cell -> GoalFigure.WRITE_OVER_CLEANING_COST.of(cell, null, null));
+      MetricFamily.WRITE_OVER_MODEL, "Write amplification over log cleaning cost", "×", Direction.NONE, COUNT,
+      LedgerValues::writeOverCleaningCost);
 
   /// Memory of one engine that its options bound: memtables, write buffers and caches.
   public static final Metric MEMORY_FIXED = core("memory-fixed", MetricFamily.OTHER_MEMORY,
-      "Fixed memory per node", "MiB", LOWER, COUNT, Footprint::fixedMebibytes);
+      "Fixed memory per node", "MiB", LOWER, COUNT, Footprint::fixedMebibytes)
+      .titled("Fixed memory").withUnits("MiB", "MiB per node: memtables, caches");
   /// Memory that grows with the data, per stored copy of a key: indexes, filters and key directory.
   public static final Metric MEMORY_PER_KEY = core("memory-per-key", MetricFamily.MEMORY_PER_KEY,
-      "Memory per key", "B", LOWER, COUNT, Footprint::bytesPerKey);
+      "Memory per key", "B", LOWER, COUNT, Footprint::bytesPerKey)
+      .withUnits("B", "bytes, without any index in a cache");
   /// Live key and value bytes of one engine.
   public static final Metric DATA_PER_NODE = core("data-per-node", MetricFamily.OTHER,
       "Live data per node", "MiB", Direction.NONE, COUNT, Footprint::dataMebibytes);
@@ -231,16 +259,21 @@ public final class Metric {
   /// Mean space of the engines over mean live bytes, in the window of [#ENGINE_WRITE], without reserved space.
   public static final Metric ENGINE_SPACE_MEAN = core("engine-space-mean", MetricFamily.MEAN_SPACE,
       "Space amplification, engine, mean", "×", LOWER, COUNT,
-      cell -> optional(cell.sampledSpace().map(each -> Ratio.of(each.meanUsedBytes(), each.meanLiveBytes())).orElse(null)));
+      cell -> optional(cell.sampledSpace().map(each -> Ratio.of(each.meanUsedBytes(), each.meanLiveBytes()))
+          .orElse(null)))
+      .titled("Mean space amplification").withUnits("per live byte", "used bytes per live byte" + PER_REPLICA)
+      .about(Topic.SPACE);
   /// Mean of what one engine had preallocated and not yet written, in the same window.
   public static final Metric ENGINE_SPACE_RESERVED = core("engine-space-reserved", MetricFamily.RESERVED_SPACE,
       "Reserved space per node", "MiB", LOWER, COUNT, Footprint::reservedMebibytes);
   /// [#MEMORY_PEAK] of one engine.
   public static final Metric MEMORY_PEAK_PER_NODE = core("memory-peak-per-node", MetricFamily.PEAK_MEMORY,
-      "Peak memory per node", "MiB", LOWER, COUNT, Footprint::peakMebibytes);
+      "Peak memory per node", "MiB", LOWER, COUNT, Footprint::peakMebibytes)
+      .titled("Peak memory").withUnits("MiB", "MiB per node");
   /// Bytes read by compaction, merges, value-log GC and repair, per byte that clients wrote to an engine.
   public static final Metric BACKGROUND_READ = core("background-read", MetricFamily.BACKGROUND_READ,
-      "Background bytes read per byte written", "×", LOWER, COUNT, FileReads::inBackground);
+      "Background bytes read per byte written", "×", LOWER, COUNT, FileReads::inBackground)
+      .titled("Background reads");
   /// Filters probed by a point read of an engine: one for each sorted run that may hold the key.
   public static final Metric FILTERS_PROBED = core("filters-probed", MetricFamily.FILTER_PROBES,
       "Filters probed per get", "per read", LOWER, COUNT,
@@ -249,7 +282,8 @@ public final class Metric {
   public static final Metric FALSE_POSITIVES = core("false-positives", MetricFamily.OTHER_AMPLIFICATION,
       "False positives per get of an absent key", "per read", LOWER, COUNT,
       cell -> reads(cell,
-          each -> each.filtersProbed() == 0 || each.returnedBytes() > 0 ? null : each.filterFalsePositivesPerRead()));
+          each -> each.filtersProbed() == 0 || each.returnedBytes() > 0 ? null : each.filterFalsePositivesPerRead()))
+      .titled("False positives");
   /// Time for which one engine stalled writes after loading.
   public static final Metric STALL_TIME = core("stall-time", MetricFamily.OTHER,
       "Write stall time per node", "s", LOWER, TIMED, CellValues::stallSeconds);
@@ -292,15 +326,18 @@ public final class Metric {
   public static final Metric DRAINED_THROUGHPUT = register(new Metric(
       MetricSpec.of("drained-throughput", "Throughput including pending compaction", "op/s", HIGHER, TIMED)
           .inPhase(Phase.MAX),
-      MetricFamily.DRAINED_THROUGHPUT, DrainedThroughput::of));
+      MetricFamily.DRAINED_THROUGHPUT, DrainedThroughput::of))
+      .about(Topic.THROUGHPUT);
   /// Reads of files by a scan, on all replicas; what memory answers costs none.
   public static final Metric SCAN_FILE_READS = core("scan-file-reads", MetricFamily.SCAN_READS,
       "Read amplification, engine: file reads per scan, on all replicas", "per scan", LOWER, COUNT,
-      FileReads::perScan);
+      FileReads::perScan)
+      .titled("Read amplification of scans").withUnits("file reads per scan", "file reads per scan").about(Topic.SCANS);
   /// File bytes read by a scan.
   public static final Metric SCAN_FILE_BYTES = core("scan-file-bytes", MetricFamily.SCAN_BYTES,
       "Read amplification, engine: file bytes per scan, on all replicas", "B", LOWER, COUNT,
-      FileReads::bytesPerScan);
+      FileReads::bytesPerScan)
+      .titled("File bytes per scan").about(Topic.SCAN_BYTES);
   /// Median service time of scans in the closed loop, for scans too slow to be offered at a common rate.
   public static final Metric SCAN_P50 = core("scan-p50", MetricFamily.MEDIAN_LATENCY,
       "Time per scan p50, closed loop", "ms", LOWER, TIMED, Phase.MAX,
@@ -320,7 +357,9 @@ public final class Metric {
       "Read amplification, engine: file reads per get, or else per scan, at one replica", "per read", LOWER, COUNT,
       cell -> FILE_READS.of(cell).isPresent()
           ? FILE_READS.of(cell)
-          : FileReads.perReplicaScan(cell, SCAN_FILE_READS.of(cell)));
+          : FileReads.perReplicaScan(cell, SCAN_FILE_READS.of(cell)))
+      .titled("Read amplification").withUnits("per get or scan", "file reads per get or scan, at one replica")
+      .about(Topic.REQUESTS);
   /// 99th percentile of the time from the actual start of a read to its end.
   public static final Metric READ_SERVICE_P99 = core("read-service-p99", MetricFamily.SERVICE_TAIL,
       "Read service p99", "ms", LOWER, LATENCY, Phase.RUN,
@@ -336,38 +375,48 @@ public final class Metric {
   /// Reads of files on all replicas for a get of the client.
   public static final Metric CLUSTER_FILE_READS = core("cluster-file-reads", MetricFamily.GET_READS,
       "Read amplification, cluster: file reads of all replicas per get", "per read", LOWER, COUNT,
-      FileReads::perClientGet);
+      FileReads::perClientGet)
+      .titled("Cluster read amplification").withUnits("file reads per client get", "file reads of all replicas per get")
+      .about(Topic.CLUSTER_GETS);
   /// Mean space of all replicas over the live bytes of one copy.
   public static final Metric CLUSTER_SPACE_MEAN = core("cluster-space-mean", MetricFamily.MEAN_SPACE,
       "Space amplification, cluster, mean", "×", LOWER, COUNT,
-      cell -> CellValues.ofAllCopies(cell, ENGINE_SPACE_MEAN.of(cell)));
+      cell -> CellValues.ofAllCopies(cell, ENGINE_SPACE_MEAN.of(cell)))
+      .titled("Cluster space amplification").withUnits("per live byte", "bytes of all replicas per live byte")
+      .about(Topic.CLUSTER_SPACE);
   /// Peak of the sum of all replicas over the live bytes of one copy.
   public static final Metric CLUSTER_SPACE_PEAK = core("cluster-space-peak", MetricFamily.PEAK_SPACE,
       "Space amplification, cluster, peak", "×", LOWER, COUNT,
-      cell -> CellValues.ofAllCopies(cell, CellValues.peakOfSum(cell)));
+      cell -> CellValues.ofAllCopies(cell, CellValues.peakOfSum(cell)))
+      .titled("Peak cluster space amplification").withUnits("×", "allocated bytes of all replicas per live byte");
   /// Those of [#FILE_READS] that reach a simulated disk.
   public static final Metric DISK_READS = core("disk-reads", MetricFamily.GET_READS,
       "Read amplification, engine: reads of the simulated disk per get", "per read", LOWER, COUNT,
-      cell -> SimulatedDisks.reads(cell, DiskReads::ofGets, (double) FileReads.gets(cell)));
+      cell -> SimulatedDisks.reads(cell, DiskReads::ofGets, (double) FileReads.gets(cell)))
+      .titled("Disk reads").withUnits("per get", "per get").about(Topic.GETS);
   /// The same of [#SCAN_FILE_READS].
   public static final Metric SCAN_DISK_READS = core("scan-disk-reads", MetricFamily.SCAN_READS,
       "Read amplification, engine: reads of simulated disks per scan, on all replicas", "per scan", LOWER, COUNT,
-      cell -> SimulatedDisks.reads(cell, DiskReads::ofScans, (double) FileReads.scans(cell)));
+      cell -> SimulatedDisks.reads(cell, DiskReads::ofScans, (double) FileReads.scans(cell)))
+      .titled("Disk reads of scans").withUnits("per scan", "per scan").about(Topic.SCANS);
   /// The same of [#REQUEST_FILE_READS].
   public static final Metric REQUEST_DISK_READS = core("request-disk-reads", MetricFamily.REQUEST_READS,
       "Read amplification, engine: reads of the simulated disk per get, or else per scan, at one replica", "per read",
       LOWER, COUNT, cell -> DISK_READS.of(cell).isPresent()
           ? DISK_READS.of(cell)
-          : FileReads.perReplicaScan(cell, SCAN_DISK_READS.of(cell)));
+          : FileReads.perReplicaScan(cell, SCAN_DISK_READS.of(cell)))
+      .titled("Disk reads").withUnits("per get or scan", "per get or scan, at one replica").about(Topic.REQUESTS);
   /// The same of [#CLUSTER_FILE_READS].
   public static final Metric CLUSTER_DISK_READS = core("cluster-disk-reads", MetricFamily.GET_READS,
       "Read amplification, cluster: reads of all simulated disks per get", "per read", LOWER, COUNT,
-      cell -> SimulatedDisks.reads(cell, DiskReads::ofGets, (double) FileReads.clientGets(cell)));
+      cell -> SimulatedDisks.reads(cell, DiskReads::ofGets, (double) FileReads.clientGets(cell)))
+      .titled("Cluster disk reads").withUnits("per client get", "of all replicas per get").about(Topic.CLUSTER_GETS);
 
   private static final List<Metric> RATE_DEPENDENT =
       List.of(DEBT, ENGINE_WRITE_BURST, MEMORY_PEAK, MEMORY_PEAK_PER_NODE);
 
   private final MetricSpec spec;
+  private final MetricWords words;
   private final MetricFamily family;
   private final Function<Cell, OptionalDouble> value;
   private final @Nullable BiFunction<Cell, String, OptionalDouble> phaseValue;
@@ -376,12 +425,7 @@ public final class Metric {
   private final @Nullable PairedFigure pairedFigure;
 
   public Metric(MetricSpec spec, MetricFamily family, Function<Cell, OptionalDouble> value) {
-    this(spec, family, value, null);
-  }
-
-  Metric(
-      MetricSpec spec, MetricFamily family, Function<Cell, OptionalDouble> value, @Nullable PairedFigure pairedFigure) {
-    this(spec, family, value, null, _ -> OptionalDouble.empty(), pairedFigure);
+    this(spec, family, value, null, _ -> OptionalDouble.empty(), null);
   }
 
   /// A metric that every phase has; the spec names its default phase.
@@ -396,10 +440,40 @@ public final class Metric {
       @Nullable PairedFigure pairedFigure) {
     this.pairedFigure = pairedFigure;
     this.spec = spec;
+    this.words = MetricWords.of(spec);
     this.family = family;
     this.value = value;
     this.phaseValue = phaseValue;
     this.barePhaseValue = barePhaseValue;
+  }
+
+  private Metric(Metric other, MetricWords words) {
+    this.pairedFigure = other.pairedFigure;
+    this.spec = other.spec;
+    this.words = words;
+    this.family = other.family;
+    this.value = other.value;
+    this.phaseValue = other.phaseValue;
+    this.barePhaseValue = other.barePhaseValue;
+  }
+
+  private Metric titled(String title) {
+    return declare(new MetricWords(title, words.unit(), words.chartUnit(), words.topic()));
+  }
+
+  private Metric withUnits(String unit, String chartUnit) {
+    return declare(new MetricWords(words.title(), unit, chartUnit, words.topic()));
+  }
+
+  private Metric about(Topic topic) {
+    return declare(new MetricWords(words.title(), words.unit(), words.chartUnit(), topic));
+  }
+
+  /// Replaces this core metric by one with other words.
+  private Metric declare(MetricWords others) {
+    Metric worded = new Metric(this, others);
+    CORE.set(CORE.indexOf(this), worded);
+    return worded;
   }
 
   private static Metric core(
@@ -463,6 +537,11 @@ public final class Metric {
   /// Its definition.
   public MetricSpec spec() {
     return spec;
+  }
+
+  /// Its short title, its unit in words and its topic.
+  public MetricWords words() {
+    return words;
   }
 
   public MetricFamily family() {
@@ -553,9 +632,28 @@ public final class Metric {
   public Metric in(String phase) {
     boolean isThroughput = equals(MAX_THROUGHPUT);
     String subject = isThroughput ? "Throughput" : equals(SCAN_P50) ? "Time per scan p50" : title();
-    return new Metric(new MetricSpec(phase + "." + (isThroughput ? "throughput" : key()),
+    Metric inPhase = new Metric(new MetricSpec(phase + "." + (isThroughput ? "throughput" : key()),
         subject + ", " + phase, unit(), spec.direction(), spec.aggregation(),
         spec.kind(), phase), family, cell -> of(cell, phase), null, barePhaseValue, pairedFigure);
+    return isThroughput && phase.equals(Phase.RUN) ? new Metric(inPhase, words) : inPhase;
+  }
+
+  /// This percentile for one operation type, or for an [OperationGroup]. Throws [IllegalArgumentException] for a metric
+  /// that is no percentile of response times.
+  public Metric ofOperation(String operation) {
+    if (pairedFigure == null || !isLatency()) {
+      throw new IllegalArgumentException("the metric " + key() + " takes no operation");
+    }
+    PairedFigure figure = new PairedFigure(pairedFigure.statistic(), OperationGroup.named(operation));
+    if (figure.equals(pairedFigure)) {
+      return this;
+    }
+    String phase = Objects.requireNonNull(spec.phase());
+    Function<Phase, OptionalDouble> millis = each -> figure.in(each).stream().map(nanos -> nanos / 1e6).findFirst();
+    String title = operation + " " + figure.statistic().name().replace("P999", "P99.9").replace('P', 'p');
+    String key = key() + MetricSpec.LABEL + operation;
+    return new Metric(MetricSpec.of(key, title + ", " + phase, unit(), LOWER, LATENCY).inPhase(phase), family,
+        cell -> cell.phase(phase).map(millis).orElse(OptionalDouble.empty()), null, millis, figure);
   }
 
   /// What it is of, if turns can measure it.

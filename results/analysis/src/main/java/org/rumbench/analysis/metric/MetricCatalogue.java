@@ -5,12 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.rumbench.result.Aggregation;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
-import org.rumbench.result.GoalFigure;
-import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
@@ -65,34 +62,28 @@ public final class MetricCatalogue {
     return keys.stream().flatMap(key -> find(all, key).stream()).toList();
   }
 
-  /// The metric that a goal bounds, in the unit of its bounds.
-  public static Metric ofGoal(Goal goal) {
-    GoalFigure figure = goal.figure();
-    if (figure != null) {
-      MetricKind kind = figure == GoalFigure.RESPONSE_P999
-          ? MetricKind.LATENCY
-          : figure.isOfPhase() ? MetricKind.TIMED : MetricKind.COUNT;
-      return new Metric(
-          new MetricSpec(figure.key(), figure.key(), unit(figure), Direction.NONE, Aggregation.MEDIAN, kind,
-              goal.phase()),
-          find(Metric.core(), figure.key()).map(Metric::family).orElse(MetricFamily.OTHER),
-          cell -> figure.of(cell, goal.phase(), goal.operation()), figure.paired(goal.operation()).orElse(null));
-    }
-    MetricSpec spec = Objects.requireNonNull(goal.metric());
-    String phase = spec.phase();
-    return Stream.concat(Metric.core().stream(), phase == null ? Stream.empty() : PhaseBytes.in(phase).stream())
-        .flatMap(each -> phase != null && each.isPerPhase() ? Stream.of(each, each.in(phase)) : Stream.of(each))
-        .filter(each -> each.key().equals(spec.key())).findFirst().orElseGet(() -> Metric.stored(spec));
+  /// The metrics by which the experiment file answers its question.
+  public static List<Metric> ofAnswer(RunRecord run) {
+    List<Metric> all = of(run);
+    return Stream.ofNullable(run.experiment().answer()).flatMap(answer -> answer.metrics().stream())
+        .flatMap(key -> find(all, key).stream()).toList();
   }
 
-  /// The unit in which run records store the bounds on a [GoalFigure].
-  public static String unit(GoalFigure figure) {
-    return switch (figure) {
-      case RATE -> "op/s";
-      case RESPONSE_P999, OPEN_TIME -> "ns";
-      case PEAK_MEMORY -> "B";
-      case SYNCS_PER_WRITE, WRITE_AMPLIFICATION, LOAD_WRITE_AMPLIFICATION, WRITE_OVER_FORECAST,
-          WRITE_OVER_CLEANING_COST, SETTLED_SPACE, PEAK_SPACE -> "×";
-    };
+  /// The metric that a goal names. Its bounds are in that unit if it comes from a file or from [StoredGoals].
+  public static Metric ofGoal(Goal stored) {
+    Goal goal = StoredGoals.withMetric(stored);
+    MetricSpec spec = Objects.requireNonNull(goal.metric());
+    String phase = spec.phase();
+    List<Metric> bytes = phase == null ? List.of() : PhaseBytes.in(phase);
+    Metric metric = Stream.concat(Metric.core().stream(), bytes.stream())
+        .flatMap(each -> phase != null && each.isPerPhase() ? Stream.of(each, each.in(phase)) : Stream.of(each))
+        .filter(each -> each.key().equals(spec.key())).findFirst().orElseGet(() -> Metric.stored(spec));
+    String operation = goal.operation();
+    return operation == null ? metric : metric.ofOperation(operation);
+  }
+
+  /// A metric in a phase; the metric itself without a phase, and in its usual one.
+  public static Metric inPhase(Metric metric, @Nullable String phase) {
+    return phase == null || phase.equals(metric.spec().phase()) ? metric : metric.in(phase);
   }
 }

@@ -21,6 +21,8 @@ public enum MetricFamily {
   /// The same by the kernel's count.
   KERNEL_WRITE(MetricFamily.WRITE_MARGIN, 0, NEEDS_OVERWRITES, FROM_AGEING, PER_WRITE),
   LOAD_WRITE(MetricFamily.WRITE_MARGIN, 0, FROM_AGEING, LEDGER_WRITES),
+  /// Write amplification over that of a model.
+  WRITE_OVER_MODEL(NEEDS_OVERWRITES, FROM_AGEING),
   /// Bytes written during one phase.
   PHASE_WRITE(LEDGER_WRITES),
 

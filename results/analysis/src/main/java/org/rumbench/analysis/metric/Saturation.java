@@ -1,8 +1,6 @@
 package org.rumbench.analysis.metric;
 
-import java.util.List;
 import java.util.Map;
-import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
@@ -35,13 +33,5 @@ public final class Saturation {
   public static Metric of(Metric metric) {
     MetricSpec spec = BY_CLOSED_LOOP.get(metric);
     return spec == null ? metric : Metric.stored(spec);
-  }
-
-  /// The same if any of the cells has it, and otherwise the metric itself.
-  public static Metric shown(List<Cell> cells, Metric metric) {
-    Metric saturation = of(metric);
-    return includes(saturation) && cells.stream().anyMatch(cell -> saturation.of(cell).isPresent())
-        ? saturation
-        : metric;
   }
 }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.StoredGoals;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.text.Units;
@@ -59,7 +60,7 @@ public record CheckRow(
   public static List<CheckRow> of(RunRecord run) {
     List<String> absent = List.of(run.provenance().configuration().getOrDefault(ABSENT_DESIGNS, "").split(",", -1));
     List<CheckRow> rows = new ArrayList<>();
-    for (Goal goal : Objects.requireNonNullElse(run.experiment().goals(), List.<Goal>of())) {
+    for (Goal goal : StoredGoals.of(run)) {
       Expectation expectation = goal.expectation();
       if (expectation == null) {
         continue;

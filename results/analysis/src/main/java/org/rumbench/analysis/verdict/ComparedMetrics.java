@@ -5,12 +5,10 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.analysis.metric.Saturation;
-import org.rumbench.analysis.metric.SimulatedDisks;
+import org.rumbench.analysis.metric.StoredGoals;
 import org.rumbench.result.Direction;
-import org.rumbench.result.Goal;
-import org.rumbench.result.GoalFigure;
-import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
@@ -26,25 +24,23 @@ public final class ComparedMetrics {
   public static List<Metric> of(RunRecord base, RunRecord candidate, boolean isAll) {
     boolean isSampledAlike = Headlines.hasMeanSpace(base) == Headlines.hasMeanSpace(candidate);
     return Stream.of(candidate, base)
-        .flatMap(run -> Stream.of(withDiskReads(headlines(run), base, candidate), ofGoals(run),
-            isAll ? MetricCatalogue.of(run) : MetricCatalogue.ofStudies(run.cells())))
-        .flatMap(List::stream).flatMap(metric -> shown(metric, base, candidate))
+        .flatMap(run -> Stream.concat(
+            headlines(run).stream().flatMap(metric -> chosen(metric, true, base, candidate)),
+            others(run, isAll).flatMap(metric -> chosen(metric, false, base, candidate))))
         .filter(metric -> isSampledAlike || !SAMPLED.contains(metric))
         .filter(metric -> metric.spec().direction() != Direction.NONE).distinct().toList();
   }
 
-  /// Some points may have a closed loop, although others have a saturation throughput.
-  private static Stream<Metric> shown(Metric metric, RunRecord base, RunRecord candidate) {
-    Metric shown = Headlines.shown(base, Headlines.shown(candidate, metric));
-    return Saturation.includes(shown) ? Stream.of(shown, metric) : Stream.of(shown);
-  }
-
-  /// File reads stay unless both runs have counted their disks.
-  private static List<Metric> withDiskReads(List<Metric> metrics, RunRecord base, RunRecord candidate) {
-    return metrics.stream().map(metric -> {
-      Metric shown = SimulatedDisks.shown(base, metric);
-      return shown.equals(SimulatedDisks.shown(candidate, metric)) ? shown : metric;
-    }).toList();
+  /// What the runs have for the quantity of a metric. File reads stay, unless they are a headline and both runs have
+  /// counted their disks. Some points may have a closed loop, although others have a saturation throughput.
+  private static Stream<Metric> chosen(Metric metric, boolean isHeadline, RunRecord base, RunRecord candidate) {
+    Metric ofBase = MetricChoice.of(base, metric);
+    Metric ofCandidate = MetricChoice.of(candidate, metric);
+    Metric chosen = ofCandidate.equals(metric) ? ofBase : ofCandidate;
+    if (MetricChoice.countsDiskReads(chosen)) {
+      return Stream.of(isHeadline && ofBase.equals(ofCandidate) ? chosen : metric);
+    }
+    return Saturation.includes(chosen) ? Stream.of(chosen, metric) : Stream.of(chosen);
   }
 
   /// A named phase adds its latencies, and its throughput if it is a closed loop.
@@ -59,26 +55,8 @@ public final class ComparedMetrics {
     return Stream.concat(metrics.stream(), ofPhases).toList();
   }
 
-  private static List<Metric> ofGoals(RunRecord run) {
-    List<Goal> goals = run.experiment().goals();
-    return goals == null ? List.of() : goals.stream().map(ComparedMetrics::ofGoal).toList();
-  }
-
-  /// A [GoalFigure] has no direction, so it is mapped to a metric that has one.
-  private static Metric ofGoal(Goal goal) {
-    Metric bounded = MetricCatalogue.ofGoal(goal);
-    GoalFigure figure = goal.figure();
-    String phase = goal.phase();
-    if (figure == null || phase == null) {
-      return MetricCatalogue.find(Metric.core(), bounded.key()).orElse(bounded);
-    }
-    if (figure == GoalFigure.RATE || figure == GoalFigure.SYNCS_PER_WRITE) {
-      Metric core = figure == GoalFigure.RATE ? Metric.MAX_THROUGHPUT : Metric.SYNCS_PER_WRITE;
-      return phase.equals(core.spec().phase()) ? core : core.in(phase);
-    }
-    String title =
-        (figure == GoalFigure.OPEN_TIME ? Metric.OPEN_TIME.title() : goal.operation() + " p99.9") + ", " + phase;
-    return new Metric(MetricSpec.of(title, title, "ms", Direction.LOWER, bounded.spec().kind()).inPhase(phase),
-        bounded.family(), cell -> bounded.of(cell).stream().map(nanos -> nanos / 1e6).findFirst());
+  private static Stream<Metric> others(RunRecord run, boolean isAll) {
+    return Stream.concat(StoredGoals.of(run).stream().map(MetricCatalogue::ofGoal),
+        (isAll ? MetricCatalogue.of(run) : MetricCatalogue.ofStudies(run.cells())).stream());
   }
 }

@@ -3,6 +3,7 @@ package org.rumbench.analysis.verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.rumbench.analysis.metric.StoredGoals;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
@@ -14,7 +15,7 @@ public final class GoalGate {
   /// One line for each reason to fail; empty if the run passes.
   public static List<String> failures(RunRecord run) {
     List<String> failures = new ArrayList<>();
-    for (Goal goal : Objects.requireNonNullElse(run.experiment().goals(), List.<Goal>of())) {
+    for (Goal goal : StoredGoals.of(run)) {
       List<GoalRow> rows = GoalRow.of(run, goal);
       List<String> absent = Objects.requireNonNullElse(goal.designs(), List.<String>of()).stream()
           .filter(design -> !run.experiment().designs().contains(design)).toList();

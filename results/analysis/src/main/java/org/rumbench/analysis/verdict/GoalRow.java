@@ -22,9 +22,11 @@ import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.analysis.metric.NetCpuTime;
 import org.rumbench.analysis.metric.Repeats;
 import org.rumbench.analysis.metric.SharedDrift;
+import org.rumbench.analysis.metric.StoredGoals;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.statistics.MedianInterval;
@@ -78,7 +80,7 @@ public record GoalRow(
   /// The rows of a run, goal by goal, designs in display order; empty when it has no goals. Checks are left to
   /// [CheckRow].
   public static List<GoalRow> of(RunRecord run) {
-    return Objects.requireNonNullElse(run.experiment().goals(), List.<Goal>of()).stream()
+    return StoredGoals.of(run).stream()
         .filter(goal -> goal.expectation() == null).flatMap(goal -> of(run, goal).stream()).toList();
   }
 
@@ -130,7 +132,7 @@ public record GoalRow(
 
   private static GoalRow row(
       RunRecord run, Goal goal, String design, SortedMap<String, String> sweep, @Nullable String reference) {
-    Metric metric = MetricCatalogue.ofGoal(goal);
+    Metric metric = metric(run, goal, sweep);
     List<MarkKind> leftOut = new ArrayList<>();
     List<Cell> counted = new ArrayList<>();
     sources(run, metric, cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep))
@@ -156,6 +158,15 @@ public record GoalRow(
         leftOut, Repeats.withoutCopies(counted).size() - own.size());
   }
 
+  /// The metric that a goal names, or else the one that the point has for that quantity.
+  private static Metric metric(RunRecord run, Goal goal, Map<String, String> sweep) {
+    Metric named = MetricCatalogue.ofGoal(goal);
+    Predicate<Cell> isAtPoint = cell -> cell.sweep().equals(sweep);
+    return sources(run, named, isAtPoint).stream().anyMatch(cell -> named.of(cell).isPresent())
+        ? named
+        : MetricChoice.of(run, run.cells().stream().filter(isAtPoint).toList(), named);
+  }
+
   /// The cells that measured a metric for the chosen ones.
   private static List<Cell> sources(RunRecord run, Metric metric, Predicate<Cell> isChosen) {
     Ageings ageings = Ageings.of(run);
@@ -165,7 +176,7 @@ public record GoalRow(
   /// The row of a goal on the ratio of two that took turns. A disturbance meets both, so no repeat is left out for it.
   private static Optional<GoalRow> pairedRow(
       RunRecord run, Goal goal, String design, SortedMap<String, String> sweep, @Nullable String reference) {
-    Metric metric = MetricCatalogue.ofGoal(goal);
+    Metric metric = metric(run, goal, sweep);
     List<CellSummary> summaries = goal.isRatio() ? CellSummary.of(run) : List.of();
     Optional<PairedRatio> paired = summaries.stream()
         .filter(own -> own.design().equals(design) && own.sweep().equals(sweep))
@@ -265,7 +276,7 @@ public record GoalRow(
   }
 
   String warnings(RunRecord run, Predicate<MarkKind> isNamed) {
-    Metric metric = MetricCatalogue.ofGoal(goal);
+    Metric metric = metric(run, goal, sweep);
     String baseline = reference(goal, design, Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>()));
     Set<String> driftIds = SharedDrift.cellIds(run);
     List<Cell> references = sources(run, metric, each -> goal.isRatio() && isReference(each, sweep, goal, baseline));

@@ -27,14 +27,14 @@ public record SweepAxis(String key, String unit, NavigableMap<Double, String> va
 
   /// The axis over which a run answers: of those swept, the one with the most values. A run with named points has none.
   public static Optional<SweepAxis> of(RunRecord run) {
-    List<String> keys = run.experiment().sweepKeys();
+    List<String> keys = SweptKeys.all(run);
     return keys.stream().filter(_ -> !keys.contains(Goal.POINT)).flatMap(key -> of(run, key).stream())
         .max(Comparator.comparingInt(axis -> axis.values.size()));
   }
 
   /// Empty if it has fewer than two values, or one that is a name.
   public static Optional<SweepAxis> of(RunRecord run, String key) {
-    List<String> texts = run.cells().stream().map(cell -> cell.sweep().getOrDefault(key, "")).distinct().toList();
+    List<String> texts = SweptKeys.values(run, key);
     String own = Optional.ofNullable(OPTION_UNITS.get(key)).or(() -> Units.ofSetting(key)).orElse("");
     try {
       String unit = own.equals("B")

@@ -37,8 +37,7 @@ public final class SweepCurves {
     this.otherKeys = SweptKeys.varying(run).stream().filter(other -> !other.equals(key))
         .sorted(Comparator.comparing(other -> !other.equals(Goal.POINT))).toList();
     Optional<SweepAxis> axis = SweepAxis.of(run, key);
-    this.values = axis.map(each -> List.copyOf(each.values().values()))
-        .orElse(run.cells().stream().map(cell -> cell.sweep().getOrDefault(key, "")).distinct().toList());
+    this.values = axis.map(each -> List.copyOf(each.values().values())).orElse(SweptKeys.values(run, key));
     this.isNumeric = axis.isPresent();
   }
 

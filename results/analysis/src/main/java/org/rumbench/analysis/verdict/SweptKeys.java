@@ -1,7 +1,9 @@
 package org.rumbench.analysis.verdict;
 
 import java.util.List;
+import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.result.Cell;
 import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
 
@@ -25,9 +27,20 @@ public final class SweptKeys {
 
   /// Those of which the run has several values, with [Goal#POINT] for its named points.
   public static List<String> varying(RunRecord run) {
-    List<CellSummary> workloads = CellSummary.ofWorkloads(run);
+    return run.experiment().sweepKeys().stream().filter(key -> values(run, key).size() > 1).toList();
+  }
+
+  /// The keys of the run's sweep, without [Goal#POINT] if that names only its ageings.
+  public static List<String> all(RunRecord run) {
     return run.experiment().sweepKeys().stream()
-        .filter(key -> workloads.stream().map(each -> each.sweep().get(key)).distinct().count() > 1).toList();
+        .filter(key -> !key.equals(Goal.POINT) || !values(run, key).equals(List.of(""))).toList();
+  }
+
+  /// The values of a key at the run's workloads, in their order; an empty text for a point without the key.
+  static List<String> values(RunRecord run, String key) {
+    Ageings ageings = Ageings.of(run);
+    return run.cells().stream().map(Cell::sweep).filter(point -> !ageings.isAt(point))
+        .map(point -> point.getOrDefault(key, "")).distinct().toList();
   }
 
   public static boolean isRate(String key) {

@@ -2,17 +2,16 @@ package org.rumbench.analysis.warning;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.StoredGoals;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
-import org.rumbench.result.Goal;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
@@ -50,7 +49,7 @@ public final class ReplacedRepeats {
     Stream<Metric> ofAnswer = Optional.ofNullable(run.experiment().answer()).stream()
         .flatMap(each -> each.metrics().stream())
         .flatMap(key -> MetricCatalogue.find(MetricCatalogue.of(run), key).stream());
-    Stream<Metric> ofGoals = Objects.requireNonNullElse(run.experiment().goals(), List.<Goal>of()).stream()
+    Stream<Metric> ofGoals = StoredGoals.of(run).stream()
         .filter(goal -> goal.point() == null || cell.sweep().containsValue(goal.point())
             || (goal.againstPoint() != null && cell.sweep().containsValue(goal.againstPoint())))
         .map(MetricCatalogue::ofGoal);

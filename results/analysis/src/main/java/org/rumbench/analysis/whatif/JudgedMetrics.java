@@ -2,13 +2,12 @@ package org.rumbench.analysis.whatif;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Headlines;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
-import org.rumbench.analysis.metric.SimulatedDisks;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.analysis.verdict.Placing;
 import org.rumbench.result.Direction;
 import org.rumbench.result.RunRecord;
@@ -32,18 +31,16 @@ record JudgedMetrics(List<Metric> headlines, List<Metric> gains, List<Metric> al
 
   static JudgedMetrics of(RunRecord run, CellSummary base) {
     List<Metric> catalogue = MetricCatalogue.of(run);
-    List<Metric> named = Optional.ofNullable(run.experiment().answer()).stream()
-        .flatMap(answer -> answer.metrics().stream())
-        .flatMap(key -> MetricCatalogue.find(catalogue, key).stream()).toList();
+    List<Metric> named = MetricCatalogue.ofAnswer(run);
     List<Metric> requested = MetricCatalogue.requested(run);
     boolean hasBudget = MetricCatalogue.find(catalogue, "memory.budget").flatMap(base::estimate).isPresent();
-    List<Metric> headlines = Stream.concat(SimulatedDisks.shown(run, named).stream(), Headlines.of(run).stream())
+    List<Metric> headlines = Stream.concat(MetricChoice.of(run, named).stream(), Headlines.of(run).stream())
         .filter(metric -> metric.spec().direction() != Direction.NONE)
         .filter(metric -> run.experiment().showsTimings() || !metric.isTimed())
         .filter(metric -> !metric.equals(Metric.MEMORY_PER_KEY) || Placing.isRanked(metric, base))
         .filter(metric -> !hasBudget || !isMemory(metric) || named.contains(metric) || requested.contains(metric))
         .distinct().toList();
-    List<Metric> costs = SimulatedDisks.shown(run, MAIN_COSTS);
+    List<Metric> costs = MetricChoice.of(run, MAIN_COSTS);
     List<Metric> gains = with(headlines, costs.stream().filter(metric -> !hasBudget || !isMemory(metric)));
     // Lost writes and the like; a variant over its budget is set apart already.
     Stream<Metric> failures =

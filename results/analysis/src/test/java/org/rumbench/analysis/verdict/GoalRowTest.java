@@ -10,14 +10,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.StoredGoals;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.Estimate;
 import org.rumbench.analysis.statistics.MedianInterval;
@@ -165,24 +169,43 @@ final class GoalRowTest {
     Cell cell = cell(run, "leveled", "small", 1);
     Phase phase = cell.phase(Phase.RUN).orElseThrow();
 
-    assertThat(GoalFigure.RATE.of(cell, Phase.RUN, null)).hasValue(phase.achievedOperationsPerSecond());
-    assertThat(GoalFigure.RESPONSE_P999.of(cell, Phase.RUN, "READ"))
-        .hasValue((double) phase.latency("READ", LatencyKind.RESPONSE).orElseThrow().p999Nanos());
-    assertThat(GoalFigure.SYNCS_PER_WRITE.of(cell, Phase.RUN, null)).isPresent();
-    assertThat(GoalFigure.WRITE_AMPLIFICATION.of(cell, null, null)).isPresent();
-    assertThat(GoalFigure.SETTLED_SPACE.of(cell, null, null)).isPresent();
-    assertThat(GoalFigure.PEAK_SPACE.of(cell, null, null)).isPresent();
-    assertThat(GoalFigure.LOAD_WRITE_AMPLIFICATION.of(cell, null, null)).isPresent();
-    assertThat(GoalFigure.OPEN_TIME.of(cell, Phase.RUN, null)).isEmpty();
+    assertThat(value(GoalFigure.RATE, cell, Phase.RUN, null)).hasValue(phase.achievedOperationsPerSecond());
+    assertThat(value(GoalFigure.RESPONSE_P999, cell, Phase.RUN, "READ"))
+        .hasValue(phase.latency("READ", LatencyKind.RESPONSE).orElseThrow().p999Nanos() / 1e6);
+    assertThat(value(GoalFigure.SYNCS_PER_WRITE, cell, Phase.RUN, null)).isPresent();
+    assertThat(value(GoalFigure.WRITE_AMPLIFICATION, cell, null, null)).isPresent();
+    assertThat(value(GoalFigure.SETTLED_SPACE, cell, null, null)).isPresent();
+    assertThat(value(GoalFigure.PEAK_SPACE, cell, null, null)).isPresent();
+    assertThat(value(GoalFigure.LOAD_WRITE_AMPLIFICATION, cell, null, null)).isPresent();
+    assertThat(value(GoalFigure.OPEN_TIME, cell, Phase.RUN, null)).isEmpty();
     Cell forecast = cell.withForecasts(List.of(ForecastFigure.of(ForecastKind.WRITE_AMPLIFICATION, 4, cell)));
-    assertThat(GoalFigure.WRITE_OVER_FORECAST.of(forecast, null, null))
+    assertThat(value(GoalFigure.WRITE_OVER_FORECAST, forecast, null, null))
         .hasValue(cell.amplification(Layer.ENGINE, Amplification.SETTLED).map(Amplification::write)
             .map(WriteAmplification::issuedOverAcceptedRatio).orElseThrow() / 4);
-    assertThat(GoalFigure.WRITE_OVER_CLEANING_COST.of(cell, null, null)).as("nothing was merged").isEmpty();
-    assertThat(GoalFigure.WRITE_OVER_CLEANING_COST.of(merged(cell), null, null).orElseThrow())
+    assertThat(value(GoalFigure.WRITE_OVER_CLEANING_COST, cell, null, null)).as("nothing was merged").isEmpty();
+    assertThat(value(GoalFigure.WRITE_OVER_CLEANING_COST, merged(cell), null, null).orElseThrow())
         .isCloseTo(1.6 * (1 - 0.6), within(1e-12));
-    assertThat(GoalFigure.RATE.of(cell, "none", null)).isEmpty();
-    assertThat(GoalFigure.RATE.of(cell(run, "wisckey", "small", 1), Phase.RUN, null)).isEmpty();
+    assertThat(value(GoalFigure.RATE, cell, "none", null)).isEmpty();
+  }
+
+  /// The value of the metric that an older run stored under this name.
+  private static OptionalDouble value(
+      GoalFigure figure, Cell cell, @Nullable String phase, @Nullable String operation) {
+    return MetricCatalogue.ofGoal(new Goal("g", null, null, null, null, figure, phase, operation, false, 1.0, null))
+        .of(cell);
+  }
+
+  @Test
+  void theBoundsOfOlderRunsAreConvertedToTheUnitOfTheirMetric() throws IOException {
+    RunRecord run = run(List.of(
+        new Goal("tail", "large", null, null, null, GoalFigure.RESPONSE_P999, Phase.RUN, "READS", false, null, 2e7),
+        new Goal("ratio", "large", null, null, null, GoalFigure.RESPONSE_P999, Phase.RUN, "READS", true, null, 3.0),
+        new Goal("open", "large", null, null, null, GoalFigure.OPEN_TIME, Phase.RUN, null, false, null, 5e8),
+        new Goal("memory", "large", null, null, null, GoalFigure.PEAK_MEMORY, null, null, false, null, 1048576.0)));
+
+    assertThat(StoredGoals.of(run)).extracting(Goal::atMost).containsExactly(20.0, 3.0, 0.5, 1.0);
+    assertThat(StoredGoals.of(run)).extracting(goal -> MetricCatalogue.ofGoal(goal).unit())
+        .containsExactly("ms", "ms", "s", "MiB");
   }
 
   /// The cell with another ledger: 1,000 bytes logged, merges that read as many and wrote 600 again.
@@ -282,10 +305,10 @@ final class GoalRowTest {
         phase.background(), 0, null, null, null, null);
     Cell other = with(cell, List.of(inserting), cell.ledger());
 
-    assertThat(GoalFigure.RESPONSE_P999.of(cell, Phase.RUN, "WRITES")).hasValue((double) updates.p999Nanos());
-    assertThat(GoalFigure.RESPONSE_P999.of(other, Phase.RUN, "WRITES")).hasValue(7_000_000);
+    assertThat(value(GoalFigure.RESPONSE_P999, cell, Phase.RUN, "WRITES")).hasValue(updates.p999Nanos() / 1e6);
+    assertThat(value(GoalFigure.RESPONSE_P999, other, Phase.RUN, "WRITES")).hasValue(7);
     assertThat(Metric.WRITE_P999.of(other)).hasValue(7);
-    assertThat(GoalFigure.RESPONSE_P999.of(other, Phase.RUN, "UPDATE")).as("one type alone").isEmpty();
+    assertThat(value(GoalFigure.RESPONSE_P999, other, Phase.RUN, "UPDATE")).as("one type alone").isEmpty();
   }
 
   private static List<String> words(RunRecord run) {

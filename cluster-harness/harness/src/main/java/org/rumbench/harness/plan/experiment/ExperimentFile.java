@@ -259,9 +259,4 @@ public record ExperimentFile(
         .collect(Collectors.joining("; "))));
     return texts;
   }
-
-  /// Warnings about goals that probably do not mean what they say.
-  public List<String> goalNotices() {
-    return GoalReader.notices(goals).toList();
-  }
 }

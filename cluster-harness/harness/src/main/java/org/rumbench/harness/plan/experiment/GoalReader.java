@@ -1,21 +1,17 @@
 package org.rumbench.harness.plan.experiment;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.StoredGoals;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.result.Expectation;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoalFigure;
-import org.rumbench.result.MetricSpec;
-import org.rumbench.result.OperationGroup;
-import org.rumbench.result.Phase;
 import org.rumbench.result.SourceKind;
 import org.rumbench.workload.Likely;
 
@@ -27,31 +23,11 @@ final class GoalReader {
   private static final Pattern TOLERANCE =
       Pattern.compile("(?:±|-([0-9]{1,3}(?:\\.[0-9]+)?) *%? +to +\\+)?([0-9]{1,4}(?:\\.[0-9]+)?) *%");
 
-  /// Metrics of `summary.csv` that belong to a phase. A goal may name another phase or operation.
-  private static final Map<String, OfPhase> OF_PHASES = Map.of(
-      "max-throughput", new OfPhase(GoalFigure.RATE, Phase.MAX, null),
-      "read-p999", new OfPhase(GoalFigure.RESPONSE_P999, Phase.RUN, OperationGroup.READS.name()),
-      "write-p999", new OfPhase(GoalFigure.RESPONSE_P999, Phase.RUN, OperationGroup.WRITES.name()));
-
-  private static final int LEAST_PLAUSIBLE_BOUND = 5_000;
-
-  private record OfPhase(GoalFigure figure, @Nullable String phase, @Nullable String operation) {}
 
   private GoalReader() {}
 
   static List<Goal> read(YamlValue node, List<Metric> metrics) {
     return node.list().stream().map(each -> goal(each, metrics)).toList();
-  }
-
-  /// Warns of upper bounds of so few nanoseconds or bytes that a unit was probably forgotten.
-  static Stream<String> notices(List<Goal> goals) {
-    return goals.stream().filter(goal -> goal.figure() != null && !goal.isRatio()).flatMap(goal -> {
-      String unit = MetricCatalogue.ofGoal(goal).unit();
-      return Stream.ofNullable(goal.atMost())
-          .filter(most -> Units.isDurationOrSize(unit) && most < LEAST_PLAUSIBLE_BOUND)
-          .map(most -> "goal " + goal.name() + " allows only " + Units.number(most) + " " + unit
-              + "; for another unit write " + Units.expected(unit));
-    });
   }
 
   private static Goal goal(YamlValue node, List<Metric> metrics) {
@@ -67,14 +43,13 @@ final class GoalReader {
     try {
       List<String> designs = node.get("designs").texts();
       YamlValue key = node.get(node.has("metric") ? "metric" : "figure");
-      OfPhase figure = figure(key.text(), node);
-      MetricSpec metric = figure == null ? inPhase(metric(key, metrics), node.get("phase")) : null;
-      String unit = of.equals("ratio")
-          ? "×"
-          : figure == null ? Objects.requireNonNull(metric).unit() : MetricCatalogue.unit(figure.figure());
-      Double least = bound(node, "atLeast", unit, figure != null);
-      Double most = bound(node, "atMost", unit, figure != null);
-      Double expected = bound(node, "expected", unit, figure != null);
+      Metric metric = inPhase(bounded(key, node, metrics), node.get("phase"));
+      String operation = orNull(node, "operation");
+      String ownUnit = (operation == null ? metric : metric.ofOperation(operation)).unit();
+      String unit = of.equals("ratio") ? "×" : ownUnit;
+      Double least = bound(node, "atLeast", unit);
+      Double most = bound(node, "atMost", unit);
+      Double expected = bound(node, "expected", unit);
       if (expected != null || node.has("tolerance")) {
         if (expected == null || expected <= 0 || !node.has("tolerance") || least != null || most != null) {
           throw node.error("write a positive 'expected' with a 'tolerance', or else atLeast and atMost");
@@ -86,11 +61,11 @@ final class GoalReader {
         least = expected * (1 - Double.parseDouble(percents.group(percents.group(1) == null ? 2 : 1)) / 100);
         most = expected * (1 + Double.parseDouble(percents.group(2)) / 100);
       }
+      // The planner checks that the experiment has the phase.
+      String phase = metric.pairedFigure().isPresent() ? metric.spec().phase() : orNull(node, "phase");
       return new Goal(name, orNull(node, "point"), designs.isEmpty() ? null : designs,
-          orNull(node, "againstDesign"), orNull(node, "againstPoint"), figure == null ? null : figure.figure(),
-          node.has("phase") || figure == null ? orNull(node, "phase") : figure.phase(),
-          node.has("operation") || figure == null ? orNull(node, "operation") : figure.operation(), of.equals("ratio"),
-          least, most, metric, expectation(node, expected));
+          orNull(node, "againstDesign"), orNull(node, "againstPoint"), null, phase, operation, of.equals("ratio"),
+          least, most, metric.spec(), expectation(node, expected));
     } catch (IllegalArgumentException e) {
       throw node.error(String.valueOf(e.getMessage()));
     }
@@ -108,19 +83,27 @@ final class GoalReader {
     return new Expectation(goal.get("source").text(), kind, goal.get("method").text(), value, orNull(goal, "missReason"));
   }
 
-  /// The [GoalFigure] that a key stands for, if any. Programs read such goals from the field `figure` of a record.
-  private static @Nullable OfPhase figure(String key, YamlValue goal) {
-    boolean isCoreMetric = !goal.has("phase") && MetricCatalogue.find(Metric.core(), key).isPresent();
-    OfPhase ofPhase = OF_PHASES.get(key);
-    return ofPhase != null ? ofPhase : GoalFigure.named(key).filter(figure -> !figure.isOfPhase() || !isCoreMetric)
-        .map(figure -> new OfPhase(figure, null, null)).orElse(null);
+  /// The metric of a goal. The names `rate` and `response-p999` leave the phase and the operation to the goal.
+  private static Metric bounded(YamlValue key, YamlValue goal, List<Metric> metrics) {
+    GoalFigure figure = GoalFigure.named(key.text()).filter(_ -> MetricCatalogue.find(metrics, key.text()).isEmpty())
+        .orElse(null);
+    if (figure == null) {
+      return metric(key, metrics);
+    }
+    if (!goal.has("phase")) {
+      throw goal.error("the metric " + figure.key() + " needs a phase");
+    }
+    if (figure == GoalFigure.RESPONSE_P999 && !goal.has("operation")) {
+      throw goal.error("the metric " + figure.key() + " needs an operation");
+    }
+    return StoredGoals.metricOf(figure, orNull(goal, "operation"));
   }
 
-  private static MetricSpec inPhase(Metric metric, YamlValue phase) {
+  private static Metric inPhase(Metric metric, YamlValue phase) {
     if (!phase.isAbsent() && !metric.isPerPhase()) {
       throw phase.error("the metric " + metric.key() + " takes no phase; remove it");
     }
-    return (phase.isAbsent() ? metric : metric.in(phase.text())).spec();
+    return MetricCatalogue.inPhase(metric, phase.isAbsent() ? null : phase.text());
   }
 
   /// The metric that a value names. An unknown one is rejected with the nearest known key.
@@ -136,8 +119,8 @@ final class GoalReader {
     return node.has(field) ? node.get(field).text() : null;
   }
 
-  /// Durations and sizes need a unit. On a [GoalFigure] a bare number is in nanoseconds or bytes.
-  private static @Nullable Double bound(YamlValue goal, String field, String unit, boolean isGoalFigure) {
+  /// Durations and sizes need a unit.
+  private static @Nullable Double bound(YamlValue goal, String field, String unit) {
     String text = orNull(goal, field);
     if (text == null) {
       return null;
@@ -150,7 +133,7 @@ final class GoalReader {
       throw goal.get(field).error(
           e.getMessage() + (isRatio ? "; to bound the value instead of a ratio, add 'of: value'" : ""));
     }
-    if (Units.isDurationOrSize(unit) && text.strip().matches(".*[0-9.]") && value != 0 && !isGoalFigure) {
+    if (Units.isDurationOrSize(unit) && text.strip().matches(".*[0-9.]") && value != 0) {
       throw goal.get(field).error(text + " has no unit; write " + Units.expected(unit));
     }
     return value;

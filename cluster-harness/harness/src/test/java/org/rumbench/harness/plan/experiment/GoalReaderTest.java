@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -67,8 +68,8 @@ class GoalReaderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"read-p99, 20ms, 20", "read-p99, 1.5 S, 1500", "read-p999, 20ms, 2e7", "read-p999, 20000000, 2e7",
-      "memory-peak, 2GiB, 2147483648", "debt, 2gib, 2048", "file-bytes, 4 kB, 4000", "stale-reads, 1%, 1",
+  @CsvSource({"read-p99, 20ms, 20", "read-p99, 1.5 S, 1500", "read-p999, 20ms, 20", "read-p999, 2e7ns, 20",
+      "memory-peak, 2GiB, 2048", "debt, 2gib, 2048", "file-bytes, 4 kB, 4000", "stale-reads, 1%, 1",
       "outage.recovery-time@fault2, 500ms, 0.5", "outage.unavailable-time, 0, 0"})
   void boundsTakeUnits(String metric, String bound, double stored) throws IOException {
     assertThat(goal(metric, bound).atMost()).isEqualTo(stored);
@@ -77,6 +78,9 @@ class GoalReaderTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "of: value, metric: read-p99, atMost: 20 | has no unit",
+      "of: value, metric: read-p999, atMost: 20 | has no unit",
+      "metric: debt, operation: SCAN, atMost: 1 | takes no operation",
+      "figure: response-p999, phase: run, atMost: 1 | needs an operation",
       "of: value, metric: read-p99, atMost: 2GiB | is not a duration",
       "of: value, metric: engine-write, atMost: NaN | is not a number",
       "metric: read-p99, atMost: 20ms | of: value",
@@ -95,10 +99,17 @@ class GoalReaderTest {
   }
 
   @Test
-  void bareNanosecondsKeepTheirMeaningWithANotice() throws IOException {
-    assertThat(read("of: value, figure: read-p999, atMost: 20").goalNotices()).singleElement().asString()
-        .contains("allows only 20 ns");
-    assertThat(read("of: value, figure: read-p999, atMost: 20ms").goalNotices()).isEmpty();
+  void theFormerNamesAndAnOperationChooseAMetricOfTheCatalogue() throws IOException {
+    Map<String, String> keys = Map.of(
+        "figure: rate, phase: rush", "rush.throughput",
+        "figure: response-p999, phase: run, operation: WRITES", "write-p999",
+        "metric: read-p999, operation: SCAN", "read-p999@SCAN",
+        "figure: open-time, phase: rush", "rush.open-time");
+    for (Map.Entry<String, String> each : keys.entrySet()) {
+      Goal goal = read(each.getKey() + ", atMost: 1").goals().getFirst();
+      assertThat(goal.figure()).isNull();
+      assertThat(MetricCatalogue.ofGoal(goal).key()).isEqualTo(each.getValue());
+    }
   }
 
   private Goal check(String tolerance) throws IOException {

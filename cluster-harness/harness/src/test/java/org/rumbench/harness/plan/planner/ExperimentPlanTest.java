@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.metric.MetricCatalogue;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
@@ -24,7 +25,6 @@ import org.rumbench.harness.plan.store.PlannedFault;
 import org.rumbench.harness.plan.store.PlannedFaults;
 import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.Goal;
-import org.rumbench.result.GoalFigure;
 import org.rumbench.runtime.Seeds;
 
 /// Goal: an experiment becomes the cells it says, and bad input one line. Method: small files, the real engines.
@@ -160,16 +160,16 @@ class ExperimentPlanTest {
         figures: [engine-write, engine-space-peak]
         goals:
           - {name: fast, figure: max-throughput, of: value, designs: [leveled], atLeast: 1}
-          - {name: prompt, figure: write-p999, phase: max, of: value, designs: [leveled], atMost: 1}
+          - {name: prompt, figure: write-p999, phase: max, of: value, designs: [leveled], atMost: 1ms}
           - {name: slim, figure: engine-space, of: value, designs: [leveled], atMost: 1}
         """, Map.of());
 
     assertThat(plan.experiment().figures()).containsExactly("engine-write", "engine-space-peak");
     assertThat(plan.experiment().goals())
-        .extracting(Goal::figure, Goal::phase, Goal::operation)
+        .extracting(goal -> MetricCatalogue.ofGoal(goal).key(), Goal::phase, Goal::figure)
         .containsExactly(
-            tuple(GoalFigure.RATE, "max", null), tuple(GoalFigure.RESPONSE_P999, "max", "WRITES"),
-            tuple(GoalFigure.SETTLED_SPACE, null, null));
+            tuple("max-throughput", "max", null), tuple("max.write-p999", "max", null),
+            tuple("engine-space", null, null));
   }
 
   @Test

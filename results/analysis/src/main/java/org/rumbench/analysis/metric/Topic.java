@@ -1,9 +1,7 @@
-package org.rumbench.analysis.answer;
-
-import org.rumbench.analysis.metric.Metric;
+package org.rumbench.analysis.metric;
 
 /// What a metric is about, in the order in which findings stand, and the words for it.
-enum Topic {
+public enum Topic {
   CLUSTER_WRITES("the cluster's writes", "Fewest writes", "writes the least", "writes less", "writes %s times as much"),
   CLUSTER_SPACE("the cluster's mean disk use", "Least mean disk use", "needs the least disk on average",
       "needs less disk on average", "needs %s times as much"),
@@ -20,17 +18,17 @@ enum Topic {
   REQUESTS("reads per get or scan", "Fewest reads", "reads the least", "reads less", "reads %s times as often"),
   SCAN_BYTES("bytes read per scan", "Fewest bytes read per scan", "reads the fewest bytes per scan",
       "reads fewer bytes per scan", "reads %s times as many"),
-  /// Its words name the source of the timing, so [FindingText] has them.
+  /// Its words name the source of the timing, so the text of the finding has them.
   THROUGHPUT,
   OTHER_TIMING,
   OTHER;
 
-  final String noun;
-  final String label;
-  final String superlative;
-  final String comparative;
+  public final String noun;
+  public final String label;
+  public final String superlative;
+  public final String comparative;
   /// What the worst design does, with a place for the ratio.
-  final String multiple;
+  public final String multiple;
 
   Topic() {
     this("", "", "", "", "");
@@ -44,25 +42,8 @@ enum Topic {
     this.multiple = multiple;
   }
 
-  static Topic of(Metric metric) {
-    return switch (metric.key()) {
-      case "cluster-write" -> CLUSTER_WRITES;
-      case "cluster-space-mean" -> CLUSTER_SPACE;
-      case "cluster-file-reads", "cluster-disk-reads" -> CLUSTER_GETS;
-      case "engine-write" -> WRITES;
-      case "engine-space-mean" -> SPACE;
-      case "engine-space" -> FINAL_SPACE;
-      case "file-reads", "disk-reads" -> GETS;
-      case "scan-file-reads", "scan-disk-reads" -> SCANS;
-      case "request-file-reads", "request-disk-reads" -> REQUESTS;
-      case "scan-file-bytes" -> SCAN_BYTES;
-      case "max-throughput", "run.throughput", "drained-throughput" -> THROUGHPUT;
-      default -> metric.isTimed() ? OTHER_TIMING : OTHER;
-    };
-  }
-
   /// Whether it has words of its own.
-  boolean isWorded() {
+  public boolean isWorded() {
     return !noun.isEmpty();
   }
 }
