@@ -81,7 +81,7 @@ class AttachmentOrderTest {
             new EngineContext(environment, disk.open(environment), options, EngineListener.NONE),
             LsmOptions.of(options),
             LeveledFactory.policyOf(options),
-            new LsmPorts(LsmPorts.standard().commitLog(), letters, letters));
+            new LsmPorts(LsmPorts.standard().commitLog(), letters, letters, false));
     JobHandle opening = environment.scheduler().submit(job, Priority.OPEN);
     runtime.runUntil(opening::isDone);
     opening.completion().throwIfFailed();

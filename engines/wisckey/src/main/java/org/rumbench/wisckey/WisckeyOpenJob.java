@@ -42,7 +42,7 @@ final class WisckeyOpenJob implements OpenJob {
             treeContext,
             LsmOptions.of(treeContext.options()),
             LeveledFactory.policyOf(treeContext.options()),
-            new LsmPorts(this::openLog, this::beginMerge, catalog));
+            new LsmPorts(this::openLog, this::beginMerge, catalog, true));
   }
 
   /// The options of the tree, whose commit log is the value log.

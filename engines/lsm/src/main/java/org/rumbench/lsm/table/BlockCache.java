@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +131,20 @@ public final class BlockCache implements AutoCloseable {
     entry.isLoose = true;
     entry.pins = 0;
     entry.shard.free(entry);
+  }
+
+  /// Caches a copy of a block that is being written.
+  void put(long file, long offset, DirectBuffer plain, int plainOffset, int lengthBytes) {
+    Entry entry = claim(file, offset, lengthBytes);
+    entry.putBytes(0, plain, plainOffset, lengthBytes);
+    entry.setLengthBytes(lengthBytes);
+    publish(entry);
+    entry.unpin();
+  }
+
+  /// About the capacity that `blocks` blocks of `plainBytes` in all take.
+  static long chargeBytes(int blocks, long plainBytes) {
+    return plainBytes + (long) blocks * (ENTRY_BYTES + ROUNDING_BYTES / 2);
   }
 
   /// Frees a block that will not be read again, unless it is pinned.

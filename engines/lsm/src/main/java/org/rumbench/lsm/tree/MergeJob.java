@@ -36,6 +36,7 @@ final class MergeJob extends TreeMerge {
   private final ValueSeparation.Observer observer;
   private final List<Table> opened = new ArrayList<>();
   private final TableOptions outputOptions;
+  private final boolean cachesOutputs;
   private Phase phase = Phase.BEGIN;
   private @Nullable MergeRun run;
   private boolean hasTurn;
@@ -47,6 +48,7 @@ final class MergeJob extends TreeMerge {
     TableSet tables = tree.states().peek().disk();
     this.outputOptions =
         tree.memoryTarget().withIndex(FilterBudget.optionsFor(tree.options(), plan, tables), plan, tables);
+    this.cachesOutputs = tree.cachesOutputs(tables);
     this.observer = tree.ports().separation().beginMerge(isFlush() ? 0 : Math.max(1, plan.outputLevel()));
   }
 
@@ -71,8 +73,9 @@ final class MergeJob extends TreeMerge {
   }
 
   private TableWriter nextOutput() {
-    return new TableWriter(
+    TableWriter writer = new TableWriter(
         tree.storage(), tree.numbers().take(), plan.purpose(), outputOptions, tree.codecs());
+    return cachesOutputs ? writer.caching(tree.cache()) : writer;
   }
 
   private Step merge(long budgetBytes) {
@@ -113,7 +116,8 @@ final class MergeJob extends TreeMerge {
 
   private Step openOutputs() {
     for (MergeOutput output : requireNonNull(run).outputs()) {
-      opened.add(tree.openTable(output.file(), output.metadata(), plan.purpose()));
+      Table table = tree.openTable(output.file(), output.metadata(), plan.purpose());
+      opened.add(cachesOutputs ? table.withCachedBlocks() : table);
     }
     phase = Phase.TURN;
     return Step.MORE;
