@@ -77,6 +77,11 @@ public abstract class ForwardingFile implements StorageFile {
   }
 
   @Override
+  public boolean isInUnwrittenTail(long offsetBytes) {
+    return file.isInUnwrittenTail(offsetBytes);
+  }
+
+  @Override
   public void adviseWillNeed(long offsetBytes, long lengthBytes) {
     file.adviseWillNeed(offsetBytes, lengthBytes);
   }

@@ -71,6 +71,12 @@ public interface StorageFile {
     return false;
   }
 
+  /// Whether the bytes from `offsetBytes` on are the tail of a growing file that direct reads take from memory, because
+  /// it has not been written back yet. The ledger does not count a read that lies wholly in that tail.
+  default boolean isInUnwrittenTail(long offsetBytes) {
+    return false;
+  }
+
   /// Hint: the bytes read or written so far need not stay in the page cache.
   void adviseDoNotCache();
 

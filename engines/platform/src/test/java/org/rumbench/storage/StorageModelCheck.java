@@ -185,8 +185,10 @@ final class StorageModelCheck {
     target.getBytes(3, found);
     int mismatch = Arrays.mismatch(found, Arrays.copyOfRange(expected.bytes, from, from + length));
     assertThat(mismatch).as("first wrong byte of %s from %s", expected.file.name(), from).isEqualTo(-1);
-    requested[purpose.ordinal()] += length;
-    readCalls[purpose.ordinal()]++;
+    if (!expected.file.isInUnwrittenTail(from)) {
+      requested[purpose.ordinal()] += length;
+      readCalls[purpose.ordinal()]++;
+    }
   }
 
   private void reserve() {

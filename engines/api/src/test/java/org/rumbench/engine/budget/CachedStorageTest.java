@@ -55,6 +55,12 @@ class CachedStorageTest {
     return append(storage.create(name, IoPurpose.DATA_LOG), value, length);
   }
 
+  private StorageFile sealed(String name, int value, int length) {
+    StorageFile file = create(name, value, length);
+    file.seal();
+    return file;
+  }
+
   private static byte[] read(StorageFile file, long offset, int length) {
     byte[] found = new byte[length];
     file.read(offset, new UnsafeBuffer(found), 0, length, IoPurpose.USER_READ);
@@ -63,7 +69,7 @@ class CachedStorageTest {
 
   @Test
   void readIfCachedNeedsEveryPageAndNeverReadsTheFile() {
-    StorageFile file = create("a", 7, 20_000);
+    StorageFile file = create("a", 7, 200_000);
     UnsafeBuffer found = new UnsafeBuffer(new byte[5000]);
     assertThat(file.readIfCached(0, found, 0, 100)).isFalse();
     read(file, 0, 100);
@@ -78,7 +84,7 @@ class CachedStorageTest {
 
   @Test
   void aReadIsEitherAHitOrOneFileRead() {
-    StorageFile file = create("a", 1, 20_000);
+    StorageFile file = sealed("a", 1, 20_000);
 
     read(file, 4000, 200);
     read(file, 100, 8000);
@@ -87,6 +93,23 @@ class CachedStorageTest {
     assertThat(storage.userHits()).isEqualTo(1);
     assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).readCalls()).isEqualTo(2);
     assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).requestedBytes()).isEqualTo(3 * 4096);
+  }
+
+  /// The first 128 KiB of the log have been written back.
+  @Test
+  void aReadOfTheUnwrittenTailOfALogIsAHit() {
+    StorageFile log = create("a", 1, 200_000);
+
+    read(log, 140_000, 1000);
+    read(log, 199_000, 1000);
+    assertThat(storage.userHits()).isEqualTo(2);
+    assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).readCalls()).isZero();
+
+    read(log, 131_000, 1000);
+    log.seal();
+    read(log, 199_000, 1000);
+    assertThat(storage.userHits()).isEqualTo(2);
+    assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).readCalls()).isEqualTo(2);
   }
 
   @Test
@@ -98,7 +121,7 @@ class CachedStorageTest {
 
   @Test
   void staysWithinItsCapacityAndKeepsAHotPage() {
-    StorageFile file = create("a", 1, 300 * 4096);
+    StorageFile file = sealed("a", 1, 300 * 4096);
     for (long page = 1; page < 300; page++) {
       read(file, 0, 10);
       read(file, page * 4096, 10);

@@ -139,6 +139,11 @@ final class CrashFile implements StorageFile {
   }
 
   @Override
+  public boolean isInUnwrittenTail(long offsetBytes) {
+    return alive().isInUnwrittenTail(offsetBytes);
+  }
+
+  @Override
   public void adviseWillNeed(long offsetBytes, long lengthBytes) {
     alive().adviseWillNeed(offsetBytes, lengthBytes);
   }

@@ -64,6 +64,11 @@ public interface MediumFile {
     return false;
   }
 
+  /// As [org.rumbench.storage.StorageFile#isInUnwrittenTail].
+  default boolean isInUnwrittenTail(long offsetBytes) {
+    return false;
+  }
+
   /// Hint: what was read or written need not stay cached.
   void adviseDoNotCache();
 

@@ -42,6 +42,7 @@ class ConcurrentReadsTest {
     storage = DirectReadStorage.open(directory, new QueueScheduler().environment(1));
     file = storage.create("log", IoPurpose.VALUE_LOG);
     file.append(new UnsafeBuffer(written), 0, written.length);
+    file.seal();
   }
 
   @AfterEach

@@ -60,6 +60,25 @@ class DirectReadStorageTest {
   }
 
   @Test
+  void aReadOfTheUnwrittenTailReachesNeitherTheDeviceNorTheLedger() throws IOException {
+    try (Storage storage = DirectReadStorage.open(directory, loop.environment(1))) {
+      StorageFile log = storage.create("log", IoPurpose.DATA_LOG);
+      UnsafeBuffer record = new UnsafeBuffer(new byte[200_000]);
+      log.append(record, 0, 200_000);
+      long before = kernelReadBytes();
+
+      for (int i = 0; i < 100; i++) {
+        log.read(DirectReadBytes.WRITEBACK_BYTES, record, 0, 1000, IoPurpose.USER_READ);
+      }
+
+      assertThat(kernelReadBytes() - before).isLessThan(50 * 4096);
+      assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).readCalls()).isZero();
+      log.read(DirectReadBytes.WRITEBACK_BYTES - 1, record, 0, 1000, IoPurpose.USER_READ);
+      assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).readCalls()).isEqualTo(1);
+    }
+  }
+
+  @Test
   void cachedReadsHaveTheSameCountsAndEndOnRequest() throws IOException {
     AtomicBoolean usesPageCache = new AtomicBoolean(true);
     try (Storage storage = DirectReadStorage.open(directory, loop.environment(1), usesPageCache::get)) {
