@@ -175,7 +175,7 @@ final class WisckeyCostTest {
     LedgerSnapshot ledger = store.storage().ledger().snapshot();
     assertThat(ledger.row(IoPurpose.GARBAGE_COLLECTION).appendedBytes()).isPositive();
     assertThat(ledger.row(IoPurpose.GARBAGE_COLLECTION).requestedBytes()).isPositive();
-    assertThat(ledger.row(IoPurpose.COLLECTION_LOOKUP).requestedBytes()).isPositive();
+    assertThat(ledger.row(IoPurpose.COLLECTION_LOOKUP).requestedBytes()).as("the tree is cached").isZero();
     double writeAmplification = (double) appended(ledger) / userBytes;
     double spaceAmplification = (double) ledger.space().live().logicalBytes() / (12_000 * 1_023);
     System.out.printf(
