@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,6 +92,17 @@ record Inventory(SortedMap<String, Entry> files) {
     return files.entrySet().stream()
         .map(file -> file.getValue().lengthBytes + " " + file.getValue().checksum + " " + file.getKey() + "\n")
         .collect(Collectors.joining("", HEADER + "\n", END + "\n"));
+  }
+
+  /// This inventory with the empty files of these names.
+  Inventory withEmpty(List<String> names) {
+    SortedMap<String, Entry> all = new TreeMap<>(files);
+    names.forEach(name -> all.put(name, Entry.ABSENT));
+    return new Inventory(all);
+  }
+
+  boolean listsAll(Collection<String> paths) {
+    return files.keySet().containsAll(paths);
   }
 
   boolean hasFileBelow(String directory) {

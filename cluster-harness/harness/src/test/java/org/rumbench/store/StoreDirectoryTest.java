@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.rumbench.store.StoreFixture.contents;
+import static org.rumbench.store.StoreFixture.copy;
 import static org.rumbench.store.StoreFixture.fill;
 import static org.rumbench.store.StoreFixture.found;
 import static org.rumbench.store.StoreFixture.open;
@@ -130,18 +131,13 @@ final class StoreDirectoryTest {
     }
   }
 
-  private static void copy(Path source, Path target) throws IOException {
-    for (Path path : contents(source).keySet()) {
-      Files.copy(source.resolve(path), target.resolve(path));
-    }
-  }
-
   @ParameterizedTest
   @CsvSource({"leveled, engine", "bitcask, engine/engine/manifest", "leveled, engine store.properties",
       "cluster, node-0 node-1 node-2", "cluster, node-1/engine node-2/engine"})
   void anInterruptedFirstOpeningRecovers(String design, String notYetCreated) throws IOException {
     open(design, directory).close();
     Files.move(directory.resolve(StoreDirectory.INVENTORY), directory.resolve(StoreDirectory.NEW_MARKER));
+    StoreFixture.deleteGeneration(directory);
     for (String path : notYetCreated.split(" ", -1)) {
       Directories.delete(directory.resolve(path));
     }
@@ -171,8 +167,10 @@ final class StoreDirectoryTest {
 
     open(design, directory).close();
     Files.write(inventory, outdated);
+    StoreFixture.deleteGeneration(directory);
     write(design);
     Files.write(inventory, outdated);
+    StoreFixture.deleteGeneration(directory);
 
     assertThat(found(design, directory, 100)).isEqualTo(100);
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -51,6 +52,24 @@ final class StoreFixture {
       }
     }
     return contents;
+  }
+
+  /// Copies a directory, and replaces the files of `target` that have the same names.
+  static void copy(Path source, Path target) throws IOException {
+    for (Path path : contents(source).keySet()) {
+      if (Files.isDirectory(source.resolve(path))) {
+        Files.createDirectories(target.resolve(path));
+      } else {
+        Files.copy(source.resolve(path), target.resolve(path), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+  }
+
+  /// Deletes the file that earlier releases did not write, and that a store lacks until its first opening ends.
+  static void deleteGeneration(Path directory) throws IOException {
+    for (String name : Generation.namesIn(directory)) {
+      Files.delete(directory.resolve(name));
+    }
   }
 
   /// Starts `program` with a heap of 256 MiB.

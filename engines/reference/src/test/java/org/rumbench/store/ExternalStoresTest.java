@@ -64,6 +64,23 @@ final class ExternalStoresTest {
 
   @ParameterizedTest
   @MethodSource("designs")
+  void aBackupOpensInAnEmptyDirectoryButNotOverANewerStore(String design, @TempDir Path backup) throws IOException {
+    try (Store store = open(design, directory)) {
+      fill(store, 0, 10);
+    }
+    StoreFixture.copy(directory, backup);
+    try (Store store = open(design, directory)) {
+      fill(store, 10, 20);
+    }
+
+    StoreFixture.copy(backup, directory);
+
+    assertThatThrownBy(() -> open(design, directory)).hasMessageContaining("two copies of a store");
+    assertThat(found(design, backup, 20)).isEqualTo(10);
+  }
+
+  @ParameterizedTest
+  @MethodSource("designs")
   void virtualThreadsShareBuffersWithoutMixingValues(String design) {
     try (Store store = open(design, directory)) {
       List<CompletableFuture<Boolean>> answers = IntStream.range(0, 300).mapToObj(Integer::toString)
