@@ -33,6 +33,7 @@ import org.rumbench.engine.EngineListener;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.store.StoreSettings;
+import org.rumbench.harness.targets.BudgetLimits;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Entropy;
@@ -241,6 +242,10 @@ public final class ClusterStore implements Store {
 
   List<LedgerSnapshot> ledgers() {
     return ownNodes().metrics().stream().map(NodeMetrics::ledger).toList();
+  }
+
+  long memoryBytesOfFullestEngine() {
+    return ownNodes().metrics().stream().mapToLong(node -> BudgetLimits.usedBytes(node.replica())).max().orElse(0);
   }
 
   private EmbeddedCluster ownNodes() {

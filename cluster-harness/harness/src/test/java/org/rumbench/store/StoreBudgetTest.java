@@ -63,9 +63,34 @@ final class StoreBudgetTest {
   }
 
   @Test
-  void aBudgetAboveTheMemoryOfTheJvmIsRefusedBeforeAFileIsMade() {
+  void budgetsAboveTheMemoryOfTheMachineAreRefusedBeforeAFileIsMade() {
     assertThatThrownBy(() -> Store.startCluster("leveled", directory, budget(10_000_000)).close())
-        .hasMessageContaining("needs 30000000 MiB for all engines").hasMessageContaining("-XX:MaxDirectMemorySize");
+        .hasMessageStartingWith("memory.budgetMiB gives 3 engines 30,000,000 MiB, but this machine has ");
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  @Tag("deep")
+  void onlyTheMemtablesMustFitInTheHeap() throws IOException {
+    assertThat(StoreFixture.run(getClass(), directory.toString()).lines()).containsSubsequence(
+        "leveled with 300 opens", "bitcask with 512 opens")
+        .anyMatch(line -> line.matches("memory.budgetMiB: the memtables need up to 256 MiB, but the heap of this JVM "
+            + "has 2\\d\\d MiB; lower the budget or engine.leveled.memtableBytes, or raise -Xmx"));
+  }
+
+  /// Has a heap of 256 MiB.
+  static void main(String[] arguments) {
+    tryToOpen("leveled", 300, arguments[0]);
+    tryToOpen("bitcask", 512, arguments[0]);
+    tryToOpen("leveled", 512, arguments[0]);
+  }
+
+  private static void tryToOpen(String design, int mib, String parent) {
+    try (Store store = Store.open(design, Path.of(parent, design + mib), budget(mib))) {
+      StoreFixture.fill(store, 0, 10);
+      IO.println(design + " with " + mib + " opens");
+    } catch (IllegalArgumentException e) {
+      IO.println(e.getMessage());
+    }
   }
 }

@@ -11,7 +11,10 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.system.OrderlyExit;
 import org.rumbench.storage.system.TemporaryDirectory;
+import org.rumbench.harness.targets.BudgetLimits;
+import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.store.Store;
+import org.rumbench.store.Stores;
 import org.rumbench.workload.WorkloadSpec;
 import site.ycsb.Client;
 
@@ -101,6 +104,8 @@ final class ClientRun {
     }
     try {
       if (isValid && open != null && local != null && costAtStart != null) {
+        // Before settling, which empties the memtables.
+        sayIfOverBudget(open.store(), local.setup());
         StoreCost cost = settled(open.store()).since(costAtStart);
         close();
         say(cost.text(local, outcomes.gets(!Boolean.parseBoolean(properties.getProperty("writeallfields")))));
@@ -114,6 +119,12 @@ final class ClientRun {
     String remedy = local == null ? LastLoad.UNKNOWN : LastLoad.remedy(local.directory(), properties);
     outcomes.problem(plan, remedy).ifPresent(ClientRun::say);
     return isValid ? 0 : FAILED;
+  }
+
+  private static void sayIfOverBudget(Store store, StoreSetup setup) {
+    String subject = setup.settings().target().isBare() ? "the engine " : "the fullest node's engine ";
+    BudgetLimits.excess(setup, Stores.memoryBytesOfFullestEngine(store), StoreProperties.PREFIX)
+        .ifPresent(excess -> say("notice: " + subject + excess));
   }
 
   private StoreCost settled(Store store) {

@@ -85,9 +85,19 @@ class YcsbMainTest {
   void aRunUpdatesTheLargeRecordsOfItsLoadWithAnotherBudget() throws Exception {
     String file = file("recordcount=100\noperationcount=100\nreadproportion=0\nupdateproportion=1\n"
         + "rumbench.cluster.timeoutMillis=60000");
-    ycsb(0, "-load", file, "-p", "fieldlength=4096", "-p", "rumbench.memory.budgetMiB=32");
+    assertThat(ycsb(0, "-load", file, "-p", "fieldlength=4096", "-p", "rumbench.memory.budgetMiB=32"))
+        .doesNotContain("MiB of memory");
 
     assertThat(ycsb(0, "-t", file)).contains("[UPDATE], Return=OK, 100");
+  }
+
+  @Test
+  void anEngineThatExceedsItsBudgetIsNamedWithBothNumbers() throws Exception {
+    String file = file("recordcount=30000\nfieldcount=1\nfieldlength=10\n"
+        + "rumbench.target=engine\nrumbench.engine=bitcask\nrumbench.memory.budgetMiB=1");
+
+    assertThat(ycsb(0, "-load", file)).containsPattern(
+        "rumbench: notice: the engine needs \\d\\.\\d+ MiB of memory, but rumbench.memory.budgetMiB is 1; ");
   }
 
   @Test

@@ -46,7 +46,7 @@ public final class DiskReserve {
     this.floorBytes = engineCount * (METADATA_BYTES + option(largest, "logReserveBytes", 0) + rewrittenBytes);
   }
 
-  private static long option(EngineOptions options, String name, long ifAbsent) {
+  static long option(EngineOptions options, String name, long ifAbsent) {
     return options.texts().containsKey(name) ? options.longOf(name) : ifAbsent;
   }
 
