@@ -245,6 +245,8 @@ final class CorruptionTest {
   void aDesignThatCannotSkipABlockFailsItsNodeAndIsReplaced(String design) {
     ChangingCluster rig = loaded(design, 3);
     rig.flip(1, 0.3);
+    // Until then, WiscKey has the intact block in its cache.
+    rig.restartAll();
 
     assertThat(refused(rig)).isNotEmpty();
 
