@@ -89,7 +89,8 @@ class TerminalTablesTest {
   @Test
   void phasesHaveTablesOfTheirOwnName() throws IOException {
     RunRecord run = RunFixture.withPhase(run(1), "rush");
-    assertThat(line(table(run, "Phase rush"), "leveled")).matches("leveled +[0-9,]+( +[0-9.]+){8}");
+    assertThat(line(table(run, "Phase rush"), "leveled")).matches("leveled +[0-9,]+( +[0-9.]+){7}");
+    assertThat(table(run, "Phase rush")).contains("offered rate", "update max").doesNotContain("throughput");
     assertThat(table(run, "Throughput")).contains("CPU per op").doesNotContain("p99");
     assertThat(DetailText.render(run(2, false))).doesNotContain("Phase ");
   }
@@ -126,7 +127,8 @@ class TerminalTablesTest {
     String text = DetailText.render(new RunRecord(1, run.id(), run.provenance(), new Experiment(of.name(), "", "",
         of.designs(), of.sweepKeys(), 1, null, null, List.of("engine-write", "filters-probed"), List.of(), ""),
         run.floor(), run.cells(), ""));
-    assertThat(text).containsPattern("filters-probed *\n.*\nleveled .* 2\n").doesNotContain("engine-write");
+    assertThat(text).containsPattern("filters probed per get *\n.*\nleveled .* 2\n")
+        .doesNotContain("engine-write", "filters-probed");
   }
 
   private static String table(RunRecord run, String title) {

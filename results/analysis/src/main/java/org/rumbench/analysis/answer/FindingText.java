@@ -78,7 +78,7 @@ final class FindingText {
     if (leads.size() == 1 && first.designs().size() == 1 && remarks.isEmpty()) {
       return winner(metric, first);
     }
-    return leads.stream().map(lead -> names(metric, lead) + place(metric, lead.values()))
+    return leads.stream().map(lead -> names(metric, lead) + place(lead.values()))
         .collect(Collectors.joining("; ", label(metric) + ": ", remarks));
   }
 
@@ -89,7 +89,7 @@ final class FindingText {
         : topic == Topic.THROUGHPUT ? best + " has the highest " + noun(metric) : label(metric) + ": " + best;
     String multiple = topic.isWorded() ? "; %s " + topic.multiple
         : metric.isMoreBetter() ? ", %2$s times that of %1$s" : "; that of %s is %s times as high";
-    return start + place(metric, lead.values()) + Optional.ofNullable(lead.widest()).flatMap(widest -> ratio(widest)
+    return start + place(lead.values()) + Optional.ofNullable(lead.widest()).flatMap(widest -> ratio(widest)
         .map(ratio -> multiple.formatted(name(metric, widest.subject().design(), lead.values()), ratio))).orElse("");
   }
 
@@ -144,7 +144,7 @@ final class FindingText {
       String loser = (widest.isBetter() ? widest.reference() : widest.subject()).design();
       String verb = topic.isWorded() ? topic.comparative : "has a higher " + noun(metric);
       return name(metric, winner, values) + " " + verb + " than "
-          + name(metric, loser, values) + place(metric, values) + factor;
+          + name(metric, loser, values) + place(values) + factor;
     }
     List<String> baselines =
         pairs.stream().map(pair -> name(metric, pair.reference().design(), values)).distinct().toList();
@@ -152,7 +152,7 @@ final class FindingText {
     outcomes.forEach(own -> byDirection
         .computeIfAbsent(own.getFirst().outcome() == Outcome.HIGHER ? "higher" : "lower", _ -> new ArrayList<>())
         .add(name(metric, own.getFirst().subject().design(), values)
-            + place(metric, own.stream().map(PairVerdict::subject).toList())));
+            + place(own.stream().map(PairVerdict::subject).toList())));
     return byDirection.entrySet().stream().map(each -> each.getKey() + " for " + list(each.getValue()))
         .collect(Collectors.joining("; ", capitalized(noun(metric)) + " against "
             + (baselines.size() == 1 ? baselines.getFirst() : "the baselines") + ": ", factor));
@@ -206,7 +206,7 @@ final class FindingText {
   }
 
   /// Where these values lie, after a space; empty if the run is finished and has one point.
-  private String place(Metric metric, List<CellSummary> values) {
+  private String place(List<CellSummary> values) {
     boolean isFinished = Unfinished.of(run).isEmpty() && run.cells().stream().allMatch(Cell::isFinished);
     if (rivals.points().size() > 1) {
       return " " + SweepCurves.place(run, values, rivals.workloads(), isFinished);

@@ -74,7 +74,7 @@ final class WorkloadTable {
       sections.add(new Section("Read latency p99 / p99.9, ms", "%s / %s", List.of(Metric.READ_P99, Metric.READ_P999)));
     }
     for (Metric metric : named) {
-      if (!metrics().contains(MetricChoice.of(run, metric)) && !READS.contains(metric) && !isOfLoad(metric)) {
+      if (!metrics().contains(metric) && !READS.contains(metric) && !isOfLoad(metric)) {
         String unit = metric.unit().matches("×?") ? "" : ", " + metric.unit();
         String direction = metric.isMoreBetter() ? " (higher is better)" : "";
         sections.add(new Section(Headlines.title(metric) + unit + direction, metric));

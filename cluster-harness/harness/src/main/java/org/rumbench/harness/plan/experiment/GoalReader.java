@@ -23,7 +23,6 @@ final class GoalReader {
   private static final Pattern TOLERANCE =
       Pattern.compile("(?:±|-([0-9]{1,3}(?:\\.[0-9]+)?) *%? +to +\\+)?([0-9]{1,4}(?:\\.[0-9]+)?) *%");
 
-
   private GoalReader() {}
 
   static List<Goal> read(YamlValue node, List<Metric> metrics) {
