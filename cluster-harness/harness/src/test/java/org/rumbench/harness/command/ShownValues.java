@@ -53,12 +53,13 @@ final class ShownValues {
             .filter(each -> each.metric().equals(metric) && each.design().equals(own.design())
                 && each.sweep().equals(own.sweep()))
             .flatMap(each -> Stream.ofNullable(each.candidate())).map(Estimate::median);
+        double rounding = 1e-5 * Math.abs(value.median());
         // The outputs may leave out different repeats.
         Stream<Double> ofOneRepeat = own.cells().size() > 1
             ? Stream.empty()
             : Stream.of(inCsv(csv, own.shown(), metric), inGoal(rows, own), inComparison).flatMap(each -> each);
         assertThat(Stream.of(Stream.of(own.median(metric)), inDetails, inPairs, ofOneRepeat).flatMap(each -> each))
-            .as(name).allSatisfy(each -> assertThat(each).isCloseTo(value.median(), within(1e-5 * Math.abs(each))));
+            .as(name).allSatisfy(each -> assertThat(each).isCloseTo(value.median(), within(rounding)));
       }
     }
   }
