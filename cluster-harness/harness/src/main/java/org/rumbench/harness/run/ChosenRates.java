@@ -44,7 +44,7 @@ final class ChosenRates {
 
   private record Announced(String cellId, String base) {}
 
-  private record Ageing(String point, int repeat) {}
+  private record Ageing(Map<String, String> point, int repeat) {}
 
   ChosenRates(RecordedRates recorded) {
     this.recorded = recorded;

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
@@ -52,7 +53,7 @@ public record PlannedCell(
   /// The id of the cell from whose store its replicas start. The floor stores nothing, and needs none.
   public Optional<String> ageingId() {
     return script.startsPrepared() && role == Role.MEASURE
-        ? Optional.of(Cell.idOf(design, new TreeMap<>(Map.of(Goal.POINT, script.store().point())), repeat))
+        ? Optional.of(Cell.idOf(design, script.store().point(), repeat))
         : Optional.empty();
   }
 
@@ -93,6 +94,11 @@ public record PlannedCell(
   /// It with another method.
   public PlannedCell with(CellScript other) {
     return new PlannedCell(design, sweep, repeat, configuration, phases, role, other);
+  }
+
+  /// The cell with other labels for its point and for that of its ageing.
+  public PlannedCell relabelled(UnaryOperator<SortedMap<String, String>> label) {
+    return new PlannedCell(design, label.apply(sweep), repeat, configuration, phases, role, script.withAgeingAt(label));
   }
 
   /// It with only some of its phases.

@@ -4,6 +4,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
@@ -21,6 +22,7 @@ final class AcrossPoints {
   private final KeyMemory keyMemory = new KeyMemory();
   private final boolean hasExternalTarget;
   private double treeBytes;
+  private Optional<String> storeObstacle = Optional.empty();
 
   AcrossPoints(ExperimentFile experiment) {
     this.hasExternalTarget = Stream.concat(experiment.assignments().stream(), experiment.varied())
@@ -28,9 +30,15 @@ final class AcrossPoints {
         .anyMatch(target -> TargetKind.of(target.strip().toLowerCase(Locale.ROOT)).isExternal());
   }
 
-  /// Calls `expand`, which derives all points under these rules, until they agree. Points that fill their trees all
-  /// get the size of the largest, because amplification grows with the data.
+  /// Calls `expand`, which derives all points under these rules, until they agree.
   ExperimentPlan settle(Supplier<ExperimentPlan> expand, List<EngineFactory> installed) {
+    ExperimentPlan plan = sized(expand, installed);
+    storeObstacle = SweptStores.obstacle(plan);
+    return storeObstacle.isPresent() ? expand.get() : SweptStores.shared(plan);
+  }
+
+  /// Points that fill their trees all get the size of the largest, because amplification grows with the data.
+  private ExperimentPlan sized(Supplier<ExperimentPlan> expand, List<EngineFactory> installed) {
     ExperimentPlan first = expand.get();
     ExperimentPlan plan = keyMemory.hasRisen() ? expand.get() : first;
     DoubleSummaryStatistics sizes = plan.defaults().cells().stream()
@@ -49,6 +57,11 @@ final class AcrossPoints {
   /// Knows the points that were derived so far.
   KeyMemory keyMemory() {
     return keyMemory;
+  }
+
+  /// Why no point may start from a prepared store.
+  Optional<String> storeObstacle() {
+    return storeObstacle;
   }
 
   boolean hasExternalTarget() {

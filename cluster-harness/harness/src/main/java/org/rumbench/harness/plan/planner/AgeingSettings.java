@@ -135,18 +135,24 @@ record AgeingSettings(Configuration base) {
 
   /// Everything that decides the files of a point's store after its load.
   Object ofLoad(PlannedPoint point) {
-    Configuration ageing = of(point);
+    return List.of(point.designs(), ofLoad(of(point)));
+  }
+
+  private static Object ofLoad(Configuration ageing) {
     WorkloadSpec spec = WorkloadSettings.workload(ageing);
     Map<String, String> settings = new TreeMap<>(ageing.texts());
     settings.keySet().removeIf(key -> !key.matches(ageing.target().hasVirtualTime() ? OF_SIMULATION : OF_FILES));
-    return List.of(point.designs(), settings, spec.records(), spec.shape(), spec.isOrdered(), spec.zeroPadding(),
-        spec.keyBytes());
+    return List.of(settings, spec.records(), spec.shape(), spec.isOrdered(), spec.zeroPadding(), spec.keyBytes());
   }
 
   /// The same after its ageing.
   Object ofStore(PlannedPoint point) {
-    Configuration ageing = of(point);
-    return List.of(ofLoad(point), WorkloadSettings.workload(ageing).requests(),
+    return List.of(point.designs(), ofStore(of(point)));
+  }
+
+  /// Everything that decides the files that an ageing with these settings leaves.
+  static Object ofStore(Configuration ageing) {
+    return List.of(ofLoad(ageing), WorkloadSettings.workload(ageing).requests(),
         new MethodChoice(ageing, List.of()).script().warmUp());
   }
 }

@@ -90,8 +90,8 @@ public final class CommandSweep {
     if (plan.experiment().sweep().values().stream().noneMatch(CommandSweep::isOfCommand)) {
       return Map.of();
     }
-    List<Configuration> points =
-        plan.cells().stream().filter(cell -> cell.repeat() == 1).map(PlannedCell::configuration).distinct().toList();
+    List<Configuration> points = plan.withoutAgeing().cells().stream()
+        .filter(cell -> cell.repeat() == 1).map(PlannedCell::configuration).distinct().toList();
     Map<String, String> varied = new TreeMap<>();
     points.stream().flatMap(point -> point.texts().keySet().stream()).distinct()
         .filter(key -> !key.equals(JvmMemory.HEAP) && !key.equals(JvmMemory.DIRECT))
@@ -188,8 +188,7 @@ public final class CommandSweep {
     Map<SortedMap<String, String>, SortedMap<String, String>> reasons = new HashMap<>();
     Map<String, List<String>> pointsByNotice = new LinkedHashMap<>();
     plans.forEach((label, plan) -> {
-      plan.cells().forEach(cell -> cells.add(new PlannedCell(cell.design(), joined(cell.sweep(), label), cell.repeat(),
-          cell.configuration(), cell.phases(), cell.role(), cell.script())));
+      plan.cells().forEach(cell -> cells.add(cell.relabelled(own -> joined(own, label))));
       plan.reasons().forEach((point, why) -> reasons.put(joined(point, label), why));
       plan.notices().forEach(each -> pointsByNotice.computeIfAbsent(each, _ -> new ArrayList<>()).add(words(label)));
     });
@@ -234,7 +233,7 @@ public final class CommandSweep {
   private Stream<String> idleNotices(ExperimentFile whole, List<PlannedCell> cells) {
     return Engines.withNamed(installed, cells.getFirst().configuration().texts()).stream()
         .flatMap(design -> EqualTerms.idleNotices(whole, design, cells.stream()
-            .filter(cell -> cell.repeat() == 1 && cell.design().equals(design.name()))
+            .filter(cell -> cell.repeat() == 1 && cell.design().equals(design.name()) && !cell.script().agesForOthers())
             .collect(Collectors.toMap(PlannedCell::sweep, PlannedCell::configuration))));
   }
 

@@ -1,5 +1,6 @@
 package org.rumbench.harness.plan.planner;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,6 +9,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
@@ -19,6 +21,7 @@ import org.rumbench.harness.plan.experiment.ExperimentPoint;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.method.UndecidedTimings;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Goal;
 
 /// An experiment with everything decided: its effective settings, and its cells in the order in which they run.
@@ -78,7 +81,19 @@ public record ExperimentPlan(
     List<String> leftOut = experiment.points().stream().filter(point -> !point.runs(chosen)).map(ExperimentPoint::name).toList();
     return experiment.goals().stream()
         .filter(goal -> Stream.of(goal.point(), goal.againstPoint()).filter(Objects::nonNull).noneMatch(leftOut::contains))
+        .map(goal -> new Goal(goal.name(), measuring(goal.point()), goal.designs(), goal.againstDesign(),
+            measuring(goal.againstPoint()), goal.figure(), goal.phase(), goal.operation(), goal.isRatio(),
+            goal.atLeast(), goal.atMost(), goal.metric(), goal.expectation()))
         .toList();
+  }
+
+  /// The point whose cells stand for a goal's. A point that would only repeat the load of the ageing has no cells.
+  private @Nullable String measuring(@Nullable String point) {
+    boolean hasDesigns = experiment.points().stream().filter(each -> each.name().equals(point))
+        .anyMatch(each -> each.designs().isEmpty() || !Collections.disjoint(each.designs(), designs));
+    boolean isLeftToAgeing = hasDesigns && cells.stream().anyMatch(cell -> cell.script().agesForOthers())
+        && cells.stream().noneMatch(cell -> cell.sweep().containsValue(point));
+    return isLeftToAgeing ? AgedStore.AGEING_POINT : point;
   }
 
   /// The labels of its points and sweeps.
