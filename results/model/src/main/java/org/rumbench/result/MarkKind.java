@@ -61,5 +61,7 @@ public enum MarkKind {
   UNCERTAIN_LIVE_DATA,
   /// The engine may work in the background without reporting it, so write amplification may be too low, and space
   /// amplification too high.
-  UNREPORTED_BACKLOG
+  UNREPORTED_BACKLOG,
+  /// Values expired, but nothing could free them, so the space grows with the length of the run in any design.
+  EXPIRED_DATA_KEPT
 }

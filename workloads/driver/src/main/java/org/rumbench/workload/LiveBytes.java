@@ -26,6 +26,8 @@ public final class LiveBytes {
   private long highTotal;
   private long lowRecords;
   private long highRecords;
+  private long expiredBytes;
+  private long firstExpiryNanos = Long.MAX_VALUE;
   private final Long2ObjectHashMap<Writes> underWay = new Long2ObjectHashMap<>();
   private @Nullable Writes spare;
 
@@ -155,6 +157,10 @@ public final class LiveBytes {
   private void expire(ExpiryBounds bounds, int index, long nowNanos) {
     if (high[index] > 0 && nowNanos >= bounds.earliestNanos(index)) {
       boolean isGone = nowNanos >= bounds.latestNanos(index) && !underWay.containsKey(index);
+      if (isGone) {
+        expiredBytes += high[index];
+        firstExpiryNanos = Math.min(firstExpiryNanos, bounds.latestNanos(index));
+      }
       set(index, 0, isGone ? 0 : high[index]);
     }
   }
@@ -191,6 +197,17 @@ public final class LiveBytes {
     }
     return new Extent(lowTotal, highTotal, lowRecords, highRecords);
   }
+
+  /// What had expired by the latest [#extent].
+  public synchronized Expired expired() {
+    return new Expired(expiredBytes, firstExpiryNanos);
+  }
+
+  /// The records that expired before anything replaced them.
+  ///
+  /// @param bytes      their key and value bytes
+  /// @param firstNanos when the first of them expired, on the driver's clock
+  public record Expired(long bytes, long firstNanos) {}
 
   /// Live bytes and records, as intervals that are points when every outcome is known.
   ///

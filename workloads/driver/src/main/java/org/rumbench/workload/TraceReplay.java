@@ -14,6 +14,8 @@ import org.rumbench.workload.trace.TraceSummary;
 public record TraceReplay(Trace trace, double speed, boolean keepsTtls) {
   /// The workload's name in results.
   public static final String NAME = "trace";
+  /// The operations per second of a closed loop that has not been measured yet.
+  public static final double ASSUMED_RATE = 10_000;
 
   /// The workload of this replay. Its mix and sizes summarize the trace, and every put counts as an update.
   public WorkloadSpec workload(double compressibility) {

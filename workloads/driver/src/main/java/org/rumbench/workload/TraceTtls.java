@@ -9,8 +9,8 @@ final class TraceTtls {
 
   private final TraceReplay replay;
   private boolean isRecorded;
-  /// The mean time between operations. Until the first closed loop has measured it, 10,000 a second are assumed.
-  private double gapNanos = 100_000;
+  /// The mean time between operations.
+  private double gapNanos = 1e9 / TraceReplay.ASSUMED_RATE;
   /// The operations after which a closed loop's own pace is known: the first ones all start at once.
   private long measuredAfter = Long.MAX_VALUE;
   private long issued;

@@ -71,8 +71,8 @@ import org.rumbench.workload.WorkloadSpec;
 /// directories.
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
-      "(experiment|designs|sweep|workload|deletes|records|target|memory|concurrency|prepared stores|order|time|disk)"
-          + ": |simulation: |JIT compiler|notice|warning|assumptions");
+      "(experiment|designs|sweep|workload|expiry|deletes|records|target|memory|concurrency|prepared stores|order|time"
+          + "|disk): |simulation: |JIT compiler|notice|warning|assumptions");
 
   /// Less disk space is worth a line only for prepared stores.
   private static final double LARGE_BYTES = 1e9;
@@ -115,6 +115,7 @@ public final class PlanText {
     add(lines, plan, "warning of the import", TraceText::warnings);
     add(lines, plan, "assumptions", TraceText::assumptions);
     add(lines, plan, "TTLs", TraceText::ttls);
+    add(lines, plan, "expiry", cell -> ExpiryText.freeing(cell, plan.designs()));
     add(lines, plan, "updates", OperationText::updates);
     add(lines, plan, "scans", OperationText::scans);
     add(lines, plan, "deletes", OperationText::deletes);
@@ -435,11 +436,7 @@ public final class PlanText {
       notices.add(EmptyStore.notice(plan.experiment(), cell, spec));
       notices.add(ClientThreadSettings.notice(cell, plan.designs()));
       notices.add(NodeHosts.notice(cell.configuration()));
-      if (spec.replay() == null && spec.hasTtls() && !cell.configuration().target().isBare()
-          && StoreKeys.PURGE_INTERVAL.in(cell.configuration()) == 0
-          && StudyPlan.needing(StudyPlan.Need.PURGE, cell.configuration()).isEmpty()) {
-        notices.add("expired values stay on disk unless " + StoreKeys.PURGE_INTERVAL + " is set");
-      }
+      notices.add(ExpiryText.notice(cell));
       notices.add(PlannedFaults.notice(cell.configuration(), cell.phases()));
     }
     notices.addAll(memoryNotices(plan));

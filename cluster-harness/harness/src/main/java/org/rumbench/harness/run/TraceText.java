@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.method.PlannedCell;
-import org.rumbench.harness.plan.store.StoreKeys;
 import org.rumbench.harness.plan.workload.TraceSettings;
 import org.rumbench.workload.trace.TraceSummary;
 
@@ -69,9 +68,7 @@ final class TraceText {
       return "nothing expires, because the trace has no timestamps";
     }
     return "scaled to the pace of the replay"
-        + (cell.phases().stream().anyMatch(phase -> phase.isClosed(settings)) ? ", which a closed loop estimates" : "")
-        + (cell.configuration().target().isBare() || StoreKeys.PURGE_INTERVAL.in(settings) > 0
-            ? "" : "; expired values stay on disk unless " + StoreKeys.PURGE_INTERVAL + " is set");
+        + (cell.phases().stream().anyMatch(phase -> phase.isClosed(settings)) ? ", which a closed loop estimates" : "");
   }
 
   private static String of(PlannedCell cell, Function<TraceSummary, String> text) {

@@ -69,6 +69,7 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
         : summary.cells().stream().anyMatch(Cell::lacksWrites) ? Optional.of("did not count its writes")
         : summary.marks().contains(MarkKind.UNCOUNTED_WRITES) ? Optional.of("may have written more than was counted")
         : summary.marks().contains(MarkKind.UNREPORTED_BACKLOG) ? Optional.of("may hide a backlog")
+        : summary.marks().contains(MarkKind.EXPIRED_DATA_KEPT) ? Optional.of("could not free expired values")
         : value(summary, WRITE) > 0 ? Optional.empty() : Optional.of("was not measured");
   }
 

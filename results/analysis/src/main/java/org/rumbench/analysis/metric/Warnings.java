@@ -83,6 +83,7 @@ public final class Warnings {
       case OVER_BUDGET -> "exceeded the memory budget";
       case EMPTY_STORE -> "ran on a nearly empty store";
       case UNCERTAIN_LIVE_DATA -> "had an uncertain amount of live data";
+      case EXPIRED_DATA_KEPT -> "could not free expired values";
       case UNREPORTED_BACKLOG -> "did not export rumbench_pending";
       case MISSED_WRITES -> "missed writes, and so did less work";
       case COPIES_DIFFER -> "accepted an unexplained number of copies";
@@ -132,7 +133,7 @@ public final class Warnings {
           !family.has(Trait.MEMORY) && !(mark.cause() == MarkCause.AFTER_WARM_UP && isOfWarmUp(metric, cell));
       case CACHED_READS -> metric.isTimed() || family == MetricFamily.DEVICE_IO;
       case EMPTY_STORE -> isInScope;
-      case UNCERTAIN_LIVE_DATA -> family.has(Trait.SPACE);
+      case UNCERTAIN_LIVE_DATA, EXPIRED_DATA_KEPT -> family.has(Trait.SPACE);
       case UNREPORTED_BACKLOG ->
           family.has(Trait.LEDGER_WRITES) || family == MetricFamily.KERNEL_WRITE || family.has(Trait.SPACE);
       case CACHED_DATA -> family.has(Trait.SAVED_BY_CACHE);

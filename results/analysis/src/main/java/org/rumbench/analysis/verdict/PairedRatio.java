@@ -115,6 +115,9 @@ public record PairedRatio(
     if (summary.warnings(metric).contains(MarkKind.OVER_BUDGET)) {
       return Optional.of("exceeded its memory budget");
     }
+    if (summary.warnings(metric).contains(MarkKind.EXPIRED_DATA_KEPT)) {
+      return Optional.of(Warnings.predicate(MarkKind.EXPIRED_DATA_KEPT));
+    }
     if (summary.warnings(metric).contains(MarkKind.CACHED_READS)) {
       return Optional.of("did not read from the device");
     }

@@ -32,6 +32,7 @@ public final class Trace {
   private final MemorySegment keyEntries;
   private final MemorySegment keyData;
   private volatile @Nullable StoredRecords storedRecords;
+  private volatile long expiringTtlMillis = -1;
 
   private Trace(MemorySegment file) {
     long footer = file.byteSize() - FOOTER_BYTES;
@@ -95,6 +96,25 @@ public final class Trace {
       storedRecords = records;
     }
     return records;
+  }
+
+  /// The typical TTL of the values that expire before the trace ends, or 0 if none does. It is the geometric mean over
+  /// their bytes, since TTLs differ by orders of magnitude. The first call reads all operations.
+  public long expiringTtlMillis() {
+    if (expiringTtlMillis < 0) {
+      double logarithms = 0;
+      long bytes = 0;
+      for (TraceCursor cursor = cursor(); summary.ttlPuts() > 0 && cursor.next(); ) {
+        long expiryMicros = cursor.timeNanos() / 1_000 + cursor.ttlMillis() * 1_000;
+        if (cursor.ttlMillis() > 0 && expiryMicros < summary.durationMicros()) {
+          long recordBytes = (long) keyLength(cursor.key()) + cursor.size();
+          logarithms += (double) recordBytes * Math.log((double) cursor.ttlMillis());
+          bytes += recordBytes;
+        }
+      }
+      expiringTtlMillis = bytes == 0 ? 0 : Math.round(Math.exp(logarithms / (double) bytes));
+    }
+    return expiringTtlMillis;
   }
 
   /// The SHA-256 of the content, in hexadecimal. It does not depend on the source's name, encoding or compression.

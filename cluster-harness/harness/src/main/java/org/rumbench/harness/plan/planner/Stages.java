@@ -25,6 +25,7 @@ import org.rumbench.harness.plan.sizing.AutoMemory;
 import org.rumbench.harness.plan.sizing.ClusterSize;
 import org.rumbench.harness.plan.sizing.Concurrency;
 import org.rumbench.harness.plan.sizing.DataSize;
+import org.rumbench.harness.plan.sizing.ExpiringValues;
 import org.rumbench.harness.plan.sizing.ExternalEngines;
 import org.rumbench.harness.plan.sizing.JvmMemory;
 import org.rumbench.harness.plan.sizing.RecordLimit;
@@ -83,6 +84,7 @@ final class Stages {
     List<PhasePlan> running = PlanExtension.withoutOmitted(point.current(), listed);
     List<PhasePlan> phases = TracePhases.derive(point, running, showsTimings(point));
 
+    ExpiringValues.derive(point, phases, designs);
     // 5. Threads, and the limits of the target.
     Concurrency.derive(point, phases, designs);
     RecordLimit.derive(point);

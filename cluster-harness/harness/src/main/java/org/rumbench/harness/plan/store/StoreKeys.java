@@ -46,6 +46,11 @@ public final class StoreKeys {
       "limit on the leaves of a node's Merkle trees; 48 bytes each").atMost(MAX_VALUE);
   static final Key<Long> REPAIR_LISTING = ofRepairs("cluster.repairListingBytes", RepairConfig.DEFAULT.listingBytes(),
       "keys and versions that two nodes compare in one pass");
+  public static final Key<String> VERSION_MODE =
+      choice("version.mode", "last-write-wins", List.of("last-write-wins", "vector-clocks", "dotted-version-vectors"),
+          "conflict resolution. last-write-wins: by timestamp; the others: by logical clocks, "
+              + "so each replica reads before it writes, and concurrent writes become siblings")
+          .with(FIXED_PER_CLUSTER);
   public static final Key<Long> TIMEOUT =
       positive("cluster.timeoutMillis", 2000, "timeout of an operation").atMost(MAX_VALUE);
   static final Key<Long> HINT_MIB = count("cluster.hintMiB", 1024,
@@ -128,10 +133,7 @@ public final class StoreKeys {
       positive("cluster.maxRecordBytes", 10240,
           "longest key plus value that a client may send, up to 1 MiB; unless set, a run raises it for its workload")
           .atMost(MAX_VALUE).with(FIXED_PER_CLUSTER),
-      choice("version.mode", "last-write-wins", List.of("last-write-wins", "vector-clocks", "dotted-version-vectors"),
-          "conflict resolution. last-write-wins: by timestamp; the others: by logical clocks, "
-              + "so each replica reads before it writes, and concurrent writes become siblings")
-          .with(FIXED_PER_CLUSTER),
+      VERSION_MODE,
       choice("durability", "buffered", List.of("none", "buffered", "synced"),
           "when a replica acknowledges a write. none: in memory; buffered: in the page cache; synced: after fsync"),
       choice("storage", "channel", List.of("channel", "direct", "direct-reads", "mapped", "memory"),
