@@ -64,6 +64,18 @@ class GoldenStoresTest {
     }
   }
 
+  @Test
+  void aStoreWithAGenerationOpensButNotWithASecond(@TempDir Path directory) throws IOException {
+    GoldenNodes.unpack("stores-generation-v1", directory);
+    Path second = Files.createFile(directory.resolve("store.generation-0123456789abcdef"));
+    assertThatThrownBy(() -> Store.open("bitcask", directory)).hasMessageContaining("store.generation");
+
+    Files.delete(second);
+    try (Store store = Store.open("bitcask", directory)) {
+      assertThat(store.get("portugal")).contains("Lisbon");
+    }
+  }
+
   /// Two puts, `settle()`, a third put, and a delete of the second.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
