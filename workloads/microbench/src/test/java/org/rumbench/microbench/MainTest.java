@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -235,7 +236,7 @@ class MainTest {
       try (Stream<Path> files = Files.walk(engine.directory())) {
         Stream<Path> tables = files.filter(file -> file.toString().endsWith(".table"));
         assertThat(tables.mapToLong(file -> file.toFile().length()).sum())
-            .isGreaterThan(records * valueBytes * 9L / 10);
+            .isGreaterThan(9L * records * valueBytes / 10);
       }
     }
   }
@@ -262,6 +263,7 @@ class MainTest {
   void aPluginThatIsRebuiltLeavesOnlyTheScoresBefore(@TempDir Path directory) throws IOException {
     Path jar = Path.of(WatchedDesign.jar(directory));
     String first = Plugins.digest(jar);
+    Path other = Files.write(Files.copy(jar, directory.resolve("other")), new byte[1], StandardOpenOption.APPEND);
     String[] arguments = ("EngineBenchmark.present --engines leveled --records 10,20" + IN_THIS_JVM
         + " --plugins " + jar + " --out " + directory.resolve("out")).split(" ", -1);
 
@@ -270,7 +272,7 @@ class MainTest {
         @Override
         public void print(String line) {
           if (line.startsWith("[2/2]")) {
-            assertThat(jar.toFile().delete()).isTrue();
+            assertThat(other.toFile().renameTo(jar.toFile())).isTrue();
           }
           super.print(line);
         }

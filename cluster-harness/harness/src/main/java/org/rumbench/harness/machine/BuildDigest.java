@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -47,7 +47,7 @@ public final class BuildDigest {
   }
 
   static String of(String classPath, List<String> omitted) {
-    SortedMap<String, Long> checksums = new TreeMap<>();
+    NavigableMap<String, Long> checksums = new TreeMap<>();
     try {
       Set<Path> ownFolders = new HashSet<>();
       List<Path> libraries = new ArrayList<>();

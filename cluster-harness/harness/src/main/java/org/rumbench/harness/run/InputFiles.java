@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -24,6 +26,10 @@ import org.rumbench.harness.plan.workload.TraceSettings;
 /// The files that each cell's JVM opens anew: jars, native libraries, options files and traces. It notices when one no
 /// longer has the content that it had at the start of the run. Any thread.
 public final class InputFiles {
+  /// For how long a file may be missing, as it is between the cleaning and the end of a build.
+  private static final int MAX_LOOKS = 60;
+  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private final Map<Path, Version> versions = new LinkedHashMap<>();
   private @Nullable ChangedException change;
 
@@ -73,13 +79,28 @@ public final class InputFiles {
     }
   }
 
-  /// Names the first file that has changed or gone. A change that was seen counts even if it is undone.
+  /// Names the first file that has changed or gone, and from then on always that one. It waits for a file that a build
+  /// is replacing.
   public synchronized Optional<ChangedException> change() {
     if (change == null) {
-      change = List.copyOf(versions.keySet()).stream().filter(path -> !isUnchanged(path)).findFirst()
+      change = List.copyOf(versions.keySet()).stream().filter(this::staysChanged).findFirst()
           .map(path -> new ChangedException(path.toString())).orElse(null);
     }
     return Optional.ofNullable(change);
+  }
+
+  /// A file that exists counts as finished once two looks find the same attributes.
+  private boolean staysChanged(Path path) {
+    List<Map<String, Object>> earlier = List.of();
+    for (int look = 0; !isUnchanged(path); look++) {
+      List<Map<String, Object>> now = attributes(path);
+      if (look == MAX_LOOKS || (!now.isEmpty() && now.equals(earlier))) {
+        return true;
+      }
+      earlier = now;
+      LockSupport.parkNanos(this, LOOK_NANOS);
+    }
+    return false;
   }
 
   private boolean isUnchanged(Path path) {
@@ -100,13 +121,18 @@ public final class InputFiles {
     return ExternalEngines.optionsFilesOrItself(path).filter(Files::isRegularFile).sorted().toList();
   }
 
-  /// A reproducible build keeps the time of modification, but not that of the inode's change.
-  private static List<Map<String, Object>> attributes(Path path) throws IOException {
+  /// A reproducible build keeps the time of modification, but not that of the inode's change. Empty for a file that
+  /// is missing.
+  private static List<Map<String, Object>> attributes(Path path) {
     List<Map<String, Object>> attributes = new ArrayList<>();
-    for (Path file : filesOf(path)) {
-      attributes.add(Files.readAttributes(file, "unix:size,lastModifiedTime,ctime,ino"));
+    try {
+      for (Path file : filesOf(path)) {
+        attributes.add(Files.readAttributes(file, "unix:size,lastModifiedTime,ctime,ino"));
+      }
+      return List.copyOf(attributes);
+    } catch (IOException _) {
+      return List.of();
     }
-    return attributes;
   }
 
   /// A trace ends with its own CRC32C, which makes that checksum of all traces equal.

@@ -43,7 +43,7 @@ public final class Leftovers {
     }
     if (found > 0) {
       terminal.println("notice: " + (found == 1 ? "a killed run has" : found + " killed runs have") + " left files in "
-          + parent + "; ./rumbench leftovers " + ShellWords.quoted(parent.toString()) + " shows them");
+          + parent + "; ./rumbench leftovers " + ShellWords.quoted(String.valueOf(parent)) + " shows them");
     }
   }
 

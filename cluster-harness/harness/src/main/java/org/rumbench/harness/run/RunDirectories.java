@@ -251,7 +251,7 @@ final class RunDirectories implements AutoCloseable {
 
   private static UserException claimed(String origin) {
     return new UserException(origin + " belongs to another run; give another directory, or if that run was killed, "
-        + "clean up with ./rumbench leftovers");
+        + "run ./rumbench leftovers --remove with the folder of its results, or delete " + CLAIM + " here");
   }
 
   /// Refuses a data directory that lacks the direct I/O that the cell needs.

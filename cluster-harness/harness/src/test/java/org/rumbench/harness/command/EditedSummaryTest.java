@@ -31,7 +31,8 @@ class EditedSummaryTest {
   /// Only a checkout unpacks archives below itself.
   @BeforeEach
   void unpackAnOlderRun() throws IOException {
-    System.setProperty("rumbench.home", Files.createFile(directory.resolve("pom.xml")).getParent().toString());
+    Files.createFile(directory.resolve("pom.xml"));
+    System.setProperty("rumbench.home", directory.toString());
     archive = Files.copy(Path.of("src/test/resources/golden/packed-points-v1.zip"), directory.resolve("run.zip"));
     run = RunArchive.unpack(archive, directory.resolve("runs"));
   }

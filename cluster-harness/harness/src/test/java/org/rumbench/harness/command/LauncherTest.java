@@ -186,6 +186,15 @@ class LauncherTest {
     assertThat(started(root, Map.of(), "run", "tour", "--engines", "sqlite")).contains("building the external engines");
   }
 
+  /// A run in another terminal may be using the module that was built.
+  @Test
+  void aModuleThatWasBuiltIsLeftAloneAfterTheOtherHasFailed() throws Exception {
+    recordBuilds("mkdir -p engines/reference/target/launcher/external/kept; echo 'no route to host'; exit 1");
+    started(root, Map.of());
+
+    assertThat(started(root, Map.of(), "run", "tour", "--engines", "sqlite")).doesNotContain("building");
+  }
+
   /// Maven finishes the package while the tests of the external engines still run.
   @Test
   void mavensOwnBuildCountsOnlyOnceItHasFinishedTheOptionalModules() throws Exception {

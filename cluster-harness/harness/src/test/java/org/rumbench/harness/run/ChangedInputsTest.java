@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -83,11 +84,19 @@ class ChangedInputsTest {
     assertThat(cells()).hasSize(3);
   }
 
+  /// As after `mvn clean package`, the jar is missing when the next cell is due, and returns while the run waits.
   @Test
   void aRebuildWithEqualBytesIsNoChange() throws Exception {
+    Thread running = Thread.currentThread();
     Watched terminal = new Watched(SECOND_CELL, () -> {
+      Path rebuilt = Files.copy(jar, directory.resolve("rebuilt"));
       Files.delete(jar);
-      build("first");
+      Thread.ofPlatform().daemon().start(() -> {
+        while (!(LockSupport.getBlocker(running) instanceof InputFiles) && Files.exists(rebuilt)) {
+          Thread.onSpinWait();
+        }
+        var _ = rebuilt.toFile().renameTo(jar.toFile());
+      });
     });
 
     assertThat(run(terminal, Map.of())).as(terminal::text).isZero();
