@@ -50,6 +50,7 @@ class ExpiringValuesTest {
       workload.ycsb.ttlseconds=1                    | true  | 1   | 2
       workload.ycsb.ttlseconds=400 run.seconds=900  | true  | 100 | 50
       workload.ycsb.ttlseconds=400                  | false | 0   | 60
+      workload.ycsb.ttlseconds=80 workload.records=1000 | true | 20 | 10
       workload.ycsb.ttlseconds=0                    | false | 0   | 60
       target=engine                                 | true  | 0   | 60
       target=processes                              | true  | 0   | 60

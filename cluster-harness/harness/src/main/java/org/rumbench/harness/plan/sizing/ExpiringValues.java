@@ -27,8 +27,8 @@ public final class ExpiringValues {
   /// Each purge costs a repair, so these fractions of the TTL trade its reads against the space of expired values.
   private static final double INTERVAL_PER_TTL = 1 / 4.0;
   private static final double GRACE_PER_TTL = 1 / 8.0;
-  /// The operations per second of a slow load or amplification phase.
-  private static final double SLOW_RATE = 1_000;
+  /// The operations per second of the slowest load or amplification phase, such as synced writes to a hard disk.
+  private static final double SLOW_RATE = 10;
 
   private ExpiringValues() {}
 
