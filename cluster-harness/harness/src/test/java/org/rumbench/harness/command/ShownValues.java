@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.answer.DetailTable;
 import org.rumbench.analysis.answer.DetailTables;
 import org.rumbench.analysis.answer.StudyView;
@@ -116,7 +117,12 @@ final class ShownValues {
 
   /// The rows of a goal on the value of a metric, for every design and workload.
   static List<GoalRow> goalRows(RunRecord run, Metric metric) {
-    Goal goal = new Goal("g", null, null, null, null, null, null, null, false, 0.0, null, metric.spec(), null);
+    return goalRows(run, metric, null);
+  }
+
+  /// The rows of such a goal at one point, or with null at every workload.
+  static List<GoalRow> goalRows(RunRecord run, Metric metric, @Nullable String point) {
+    Goal goal = new Goal("g", point, null, null, null, null, null, null, false, 0.0, null, metric.spec(), null);
     Experiment of = run.experiment();
     Experiment asking =
         new Experiment(of.name(), "", "", of.designs(), of.sweepKeys(), 1, null, List.of(goal), null, null, "");

@@ -52,7 +52,7 @@ public record NextStep(String purpose, String command, String experiment, Map<St
     }
     Optional<NextStep> tails = UndecidedTails.sentence(run, answer.table()).flatMap(_ -> TailStep.of(run))
         .map(command -> toTails("to compare the tails on a modelled cloud disk", command));
-    // A longer run on this machine would hardly separate the tails either. Idle priority would measure other ones.
+    // A longer run on this machine would hardly separate the tails either.
     List<Warning> warnings = answer.warnings().stream()
         .filter(each -> !each.summary().equals(CpuContention.SUMMARY))
         .filter(each -> tails.isEmpty() || !each.isOfTimings())

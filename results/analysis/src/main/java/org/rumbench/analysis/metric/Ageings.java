@@ -83,7 +83,7 @@ public final class Ageings {
   }
 
   /// Whether a cell is a clone, and so too short to measure the metric itself.
-  static boolean isLeftToAgeing(Metric metric, Cell cell) {
+  public static boolean isLeftToAgeing(Metric metric, Cell cell) {
     return AgedStore.isPrepared(cell) && metric.family().has(Trait.FROM_AGEING);
   }
 

@@ -65,7 +65,7 @@ public final class MetricCatalogue {
   /// The metrics by which the experiment file answers its question.
   public static List<Metric> ofAnswer(RunRecord run) {
     List<Metric> all = of(run);
-    return Stream.ofNullable(run.experiment().answer()).flatMap(answer -> answer.metrics().stream())
+    return Optional.ofNullable(run.experiment().answer()).stream().flatMap(answer -> answer.metrics().stream())
         .flatMap(key -> find(all, key).stream()).toList();
   }
 

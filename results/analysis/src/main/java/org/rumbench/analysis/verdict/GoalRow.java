@@ -127,7 +127,16 @@ public record GoalRow(
   private static Collection<SortedMap<String, String>> points(RunRecord run, Goal goal, String design) {
     List<SortedMap<String, String>> points = (goal.point() == null ? CellSummary.ofWorkloads(run) : CellSummary.of(run))
         .stream().filter(each -> isOf(each.shown(), goal, design)).map(CellSummary::sweep).toList();
-    return points.isEmpty() ? List.of(new TreeMap<>()) : points;
+    List<SortedMap<String, String>> measuring =
+        points.stream().filter(point -> goal.point() != null || !isLeftOutByMethod(run, goal, design, point)).toList();
+    return points.isEmpty() ? List.of(new TreeMap<>()) : measuring.isEmpty() ? points : measuring;
+  }
+
+  /// Whether a workload lacks the goal's metric only because it started from a prepared store, as one of reads does.
+  private static boolean isLeftOutByMethod(RunRecord run, Goal goal, String design, Map<String, String> sweep) {
+    Metric metric = metric(run, goal, sweep);
+    return sources(run, metric, cell -> cell.design().equals(design) && cell.sweep().equals(sweep)).stream()
+        .allMatch(cell -> cell.isComplete() && metric.of(cell).isEmpty() && Ageings.isLeftToAgeing(metric, cell));
   }
 
   private static GoalRow row(
@@ -158,13 +167,10 @@ public record GoalRow(
         leftOut, Repeats.withoutCopies(counted).size() - own.size());
   }
 
-  /// The metric that a goal names, or else the one that the point has for that quantity.
+  /// The metric that the point has for the quantity that a goal names.
   private static Metric metric(RunRecord run, Goal goal, Map<String, String> sweep) {
-    Metric named = MetricCatalogue.ofGoal(goal);
-    Predicate<Cell> isAtPoint = cell -> cell.sweep().equals(sweep);
-    return sources(run, named, isAtPoint).stream().anyMatch(cell -> named.of(cell).isPresent())
-        ? named
-        : MetricChoice.of(run, run.cells().stream().filter(isAtPoint).toList(), named);
+    List<Cell> cells = run.cells().stream().filter(cell -> cell.sweep().equals(sweep)).toList();
+    return MetricChoice.of(run, cells, MetricCatalogue.ofGoal(goal));
   }
 
   /// The cells that measured a metric for the chosen ones.

@@ -37,6 +37,9 @@ public final class RunInputs {
   private static final String VERSION = "1";
   private static final List<String> FIELDS =
       List.of("version", "build", "experiment", "set", "workloads", "traces", "rates");
+  /// What a bare number meant in the stored bounds of older releases, by metric.
+  private static final Map<String, String> BARE_UNITS =
+      Map.of("memory-peak", "B", "read-p999", "ns", "write-p999", "ns", "response-p999", "ns", "open-time", "ns");
   private static final long MAX_BYTES = 16 << 20;
 
   private final YamlValue root;
@@ -113,7 +116,18 @@ public final class RunInputs {
         throw root.get(field).error("is missing; copy the run again");
       }
     }
-    return new RunInputs(RetiredSettings.droppedFrom(root));
+    return new RunInputs(RetiredSettings.droppedFrom(root).mapEntries((field, node) ->
+        field.equals("experiment") && node.isMap() ? node.mapEntries(RunInputs::withUnitsOfGoals) : node));
+  }
+
+  private static YamlValue withUnitsOfGoals(String field, YamlValue node) {
+    return field.equals("goals") ? node.withItems(node.list().stream().map(RunInputs::withUnits).toList()) : node;
+  }
+
+  private static YamlValue withUnits(YamlValue goal) {
+    String unit = BARE_UNITS.get(goal.get(goal.has("figure") ? "figure" : "metric").text());
+    return unit == null || !goal.get("of").text().equals("value") ? goal : goal.mapEntries((field, node) ->
+        field.matches("atLeast|atMost") && node.text().matches(".*[0-9.]") ? node.withText(node.text() + unit) : node);
   }
 
   /// The digest of the build that wrote it.

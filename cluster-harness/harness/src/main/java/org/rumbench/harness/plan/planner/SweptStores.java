@@ -30,6 +30,8 @@ final class SweptStores {
   /// The settings that no ageing depends on, besides those of the measured phases.
   private static final Set<String> OF_CLONES = Set.of(KeyNames.THREADS, JvmMemory.HEAP, JvmMemory.DIRECT,
       ClusterSize.NODES, Levels.KEY, Levels.READ, Levels.WRITE);
+  /// The settings that an ageing replaces, although the bytes written may depend on them.
+  private static final List<String> OF_LOG = List.of("durability", "mappedLog");
 
   private SweptStores() {}
 
@@ -40,10 +42,14 @@ final class SweptStores {
     if (experiment.sweep().isEmpty() || cells.stream().noneMatch(cell -> cell.script().startsPrepared())) {
       return Optional.empty();
     }
-    Stream<String> ofAnswer = Stream.ofNullable(experiment.answer()).flatMap(answer -> answer.metrics().stream());
+    Stream<String> ofAnswer =
+        Optional.ofNullable(experiment.answer()).stream().flatMap(answer -> answer.metrics().stream());
     if (varies(cells, cell -> cell.configuration().text(ClusterSize.REPLICAS))
         || Stream.concat(ofAnswer, experiment.figures().stream()).anyMatch(PreparedPoints.OF_CLUSTER::contains)) {
       return Optional.of("the sweep shows the writes or the space of the whole cluster");
+    }
+    if (varies(cells, cell -> OF_LOG.stream().map(cell.configuration()::text).toList())) {
+      return Optional.of("the sweep varies how the log is written, and every ageing writes it in the same way");
     }
     boolean isMixed = varies(cells, cell -> cell.script().startsPrepared())
         && !experiment.sweep().containsKey(MethodKeys.PREPARED.name());

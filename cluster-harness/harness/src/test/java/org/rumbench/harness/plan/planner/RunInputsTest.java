@@ -166,6 +166,20 @@ class RunInputsTest {
   }
 
   @Test
+  void aStoredBoundWithoutAUnitKeepsItsMeaning() throws IOException {
+    RunInputs inputs = edited("""
+        {name: small, designs: [leveled], goals: [
+          {name: memory, figure: memory-peak, of: value, atMost: 268435456},
+          {name: tail, metric: read-p999, of: value, atMost: 2000000},
+          {name: ratio, designs: [leveled], metric: memory-peak, of: value, atLeast: 1MiB}]}""".replace("\n", ""), "{}");
+
+    assertThat(inputs.plan(Map.of(), Map.of(), null).plan().experiment().goals())
+        .matches(goals -> goals.get(0).isMetBy(256) && !goals.get(0).isMetBy(257), "256 MiB")
+        .matches(goals -> goals.get(1).isMetBy(2) && !goals.get(1).isMetBy(2.1), "2 ms")
+        .matches(goals -> goals.get(2).isMetBy(1), "1 MiB");
+  }
+
+  @Test
   void aCorruptFilePlansOrIsRefused() throws IOException {
     String golden = golden();
     for (long seed : Seeds.of(60).toArray()) {

@@ -82,6 +82,7 @@ class SweptStoresTest {
       run.rate                       | 100,200 | ageing
       cluster.readQuorum             | 2,3     | ageing
       cluster.replicas               | 2,3     | ''
+      durability                     | buffered,synced | ''
       cluster.nodes                  | 3,5     | ''
       """)
   void aSweepAgesOneStoreForEachValueThatChangesIt(String key, String values, String labels) throws IOException {
