@@ -6,11 +6,14 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -128,6 +131,17 @@ record Inventory(SortedMap<String, Entry> files) {
             : path.compareTo(lastByKind.getOrDefault(kindOf(path), path)) > 0)
         .map(Inventory::ownerOf)
         .collect(Collectors.toSet());
+  }
+
+  /// Whether `present` has an unlisted file with a lower number than a listed one of its kind. Engines only count
+  /// upwards, so that file comes from an older copy.
+  boolean lacksOlderFileOf(Inventory present) {
+    Comparator<String> byNumber = Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+    Map<String, String> lastByKind = files.keySet().stream()
+        .collect(Collectors.toMap(Inventory::kindOf, path -> path, BinaryOperator.maxBy(byNumber)));
+    return present.files.keySet().stream()
+        .filter(path -> !files.containsKey(path) && path.contains("/engine/"))
+        .anyMatch(path -> byNumber.compare(path, lastByKind.getOrDefault(kindOf(path), path)) < 0);
   }
 
   private Entry entry(String path) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.node.GoldenNodes;
 
@@ -96,9 +97,9 @@ final class StoreBackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"leveled", "bitcask", "wisckey"})
-  void aBackupOfAnEarlierReleaseIsRefusedOverANewerStore(String design) throws IOException {
-    GoldenNodes.unpack("stores-closed-v1", backup);
+  @CsvSource({"leveled, closed", "bitcask, closed", "wisckey, closed", "leveled, unclosed", "wisckey, unclosed"})
+  void aBackupOfAnEarlierReleaseIsRefusedOverANewerStore(String design, String state) throws IOException {
+    GoldenNodes.unpack("stores-" + state + "-v1", backup);
     copy(backup.resolve(design), directory);
     write(design, directory, 0);
 
@@ -107,7 +108,7 @@ final class StoreBackupTest {
     assertRefused(design, directory);
   }
 
-  /// Two nodes recover, and so write new files, before the third fails.
+  /// Two nodes may write new files before the third fails. Since that is a race, the test adds such a file itself.
   @ParameterizedTest
   @ValueSource(strings = {"this", "an earlier", "an earlier after this"})
   void aFailedOpeningLeavesAStoreThatOpens(String closingRelease) throws IOException {
@@ -121,12 +122,11 @@ final class StoreBackupTest {
     Path current = directory.resolve("node-2/engine/current");
     byte[] intact = Files.readAllBytes(current);
     Files.write(current, new byte[intact.length]);
-    Inventory before = Inventory.of(directory);
 
     assertThatThrownBy(() -> open("cluster", directory)).hasMessageContaining("current");
     Files.write(current, intact);
 
-    assertThat(Inventory.of(directory).files().keySet()).anyMatch(file -> !before.files().containsKey(file));
+    Files.writeString(directory.resolve("node-0/engine/000900.table"), "the unfinished flush of a recovery");
     assertThat(found("cluster", directory, 50)).isEqualTo(50);
   }
 
