@@ -93,6 +93,14 @@ class ExpiringValuesTest {
   }
 
   @Test
+  void aDerivedOptionIsNotCalledTheDefault() throws IOException {
+    ExperimentPlan plan =
+        plan(EXPERIMENT, "engines=leveled,mine engine.mine.design=wisckey engine.leveled.dropExpired=false");
+
+    assertThat(plan.notices()).noneMatch(notice -> notice.matches("mine keeps its default.*dropExpired.*"));
+  }
+
+  @Test
   @Tag("deep")
   void expiredValuesAreFreed() throws Exception {
     RunRecord run = new SmallRuns(directory).run(EXPERIMENT, "run.rate=100");

@@ -23,6 +23,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
+import org.rumbench.harness.plan.Rule;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.engines.SpaceLadders;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
@@ -212,7 +213,9 @@ public final class EqualTerms {
         }
         continue;
       }
-      if (!experiment.designs().contains(design.name()) && point.designs().stream().anyMatch(isSetFor)) {
+      boolean isDerived = point.settings().ruleOf(KeyNames.ENGINE_PREFIX + design.name() + "." + option.name())
+          .filter(Rule.EXPIRY::equals).isPresent();
+      if (!isDerived && !experiment.designs().contains(design.name()) && point.designs().stream().anyMatch(isSetFor)) {
         setForRivals.add(option.name());
       }
       if (budgetBytes > 0 && !design.isOutside() && option.scaling() == OptionSpec.Scaling.UNDECLARED
