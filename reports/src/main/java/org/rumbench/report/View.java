@@ -12,6 +12,7 @@ import org.HdrHistogram.Histogram;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.analysis.metric.MetricChoice;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Palette;
 import org.rumbench.result.Cell;
@@ -67,7 +68,7 @@ record View(
 
   /// Figures that the experiment asks for.
   List<Metric> asked() {
-    return MetricCatalogue.requested(run);
+    return MetricCatalogue.requested(run).stream().map(metric -> MetricChoice.of(run, metric)).toList();
   }
 
   /// Measured phases in order of appearance.

@@ -19,6 +19,7 @@ import org.rumbench.analysis.verdict.GoalRow;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
 
 /// A small simulated suite has the same digits with a goal, and at each value of a sweep.
 @Tag("deep")
@@ -56,11 +57,17 @@ class SweptSuiteTest {
   @Test
   void eachSweptValueHasTheDigitsOfAPlainSuiteThatSetsIt() throws Exception {
     String key = "engine.leveled.bloomBitsPerKey";
-    RunRecord swept = new SmallRuns(directory).run("ycsb-suite", SMALL + " sweep." + key + "=10,2");
+    SmallRuns sweeps = new SmallRuns(directory);
+    RunRecord swept = sweeps.run("ycsb-suite", SMALL + " sweep." + key + "=10,2");
     RunRecord set = new SmallRuns(directory).run("ycsb-suite", SMALL + " " + key + "=2");
 
     assertThat(digits(swept, Map.of(key, "10"))).isEqualTo(digits(plain, Map.of()));
     assertThat(digits(swept, Map.of(key, "2"))).isEqualTo(digits(set, Map.of())).isNotEqualTo(digits(plain, Map.of()));
+    assertThat(DetailText.render(swept)).contains("of the load");
+    String report = Files.readString(sweeps.last().directory().resolve(RunStore.REPORT_FILE));
+    String charts = report.substring(report.indexOf("id=\"sweep\""));
+    assertThat(charts.indexOf(Metric.REQUEST_DISK_READS.title()))
+        .isBetween(0, charts.indexOf(Metric.REQUEST_FILE_READS.title()));
   }
 
   /// Every metric of the cells with these swept values, by design, point and key.

@@ -190,6 +190,9 @@ public final class DetailTables {
     usual.addAll(MetricChoice.of(run, MetricCatalogue.ofAnswer(run)));
     if (WorkloadTable.fits(run)) {
       usual.removeAll(WorkloadTable.READS);
+    }
+    // The answer of a sweep has no row for the load, which its ageings have counted.
+    if (WorkloadTable.fits(run) || Ageings.of(run).exist()) {
       usual.addAll(MetricChoice.of(run, List.of(Metric.ENGINE_WRITE_LOAD, Metric.LOAD_THROUGHPUT)));
     }
     usual.add(Metric.ENGINE_SPACE_PEAK);

@@ -34,6 +34,11 @@ public final class Ageings {
         : NONE;
   }
 
+  /// Whether the run has an ageing with a clone.
+  public boolean exist() {
+    return !byId.isEmpty();
+  }
+
   /// Whether a point only aged stores for others.
   public boolean isAt(Map<String, String> point) {
     return points.contains(point);
@@ -96,7 +101,7 @@ public final class Ageings {
   public static Optional<String> note(RunRecord run) {
     return Optional.of("prepared store: its ageing gives writes, space and memory per key to the workloads that write "
         + "only overwrites, and reads to those that scan; it runs no gets itself")
-        .filter(_ -> !of(run).byId.isEmpty());
+        .filter(_ -> of(run).exist());
   }
 
   /// Says where the numbers of a run come from, after a space; empty without a prepared store.

@@ -71,7 +71,8 @@ class SweptStoresTest {
 
     assertThat(plan.cells().stream().filter(cell -> cell.script().startsPrepared())
         .map(cell -> cell.sweep().get(Goal.POINT)).collect(Collectors.joining())).isEqualTo(cloned);
-    assertThat(plan.notices()).anyMatch(notice -> notice.matches("no prepared store.*for the goal limit"));
+    assertThat(plan.notices()).anyMatch(notice ->
+        notice.matches("no prepared store.*a clone (at [ad] has no .*|has no cluster-space) for the goal limit"));
   }
 
   @ParameterizedTest
