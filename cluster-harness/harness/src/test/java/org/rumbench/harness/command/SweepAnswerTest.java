@@ -78,10 +78,13 @@ class SweepAnswerTest {
         .containsPattern("^Going from read iops 1,000 to 3,000 raises modelled throughput[*.;]");
   }
 
+  /// Only a phase of three overwrites gives the saturation throughput an interval. That is long, so this is nightly;
+  /// the sweep of IOPS covers the same path.
   @Test
+  @Tag("nightly")
   void largeBlocksLowerTheLoadAtBothNamedPoints() throws IOException {
     RunAnswer answer = answer(0, LADDER.replace(" --set points=default", "")
-        + " --value-bytes 300 --reads 70% --data 3MB --memory 1MiB --set gauge.seconds=4 --seconds 8"
+        + " --value-bytes 300 --reads 70% --data 3MB --memory 1MiB --set gauge.seconds=4 --seconds 40"
         + " --sweep engine.*.blockBytes=4k,64k");
 
     assertThat(answer.sentence()).containsPattern("^Going from block bytes 4k to 64k lowers modelled saturation "
