@@ -41,8 +41,10 @@ class HeavyLoadRunTest {
     assertThat(cell.phase(Phase.MAX).orElseThrow().okOperations()).isGreaterThanOrEqualTo(128);
   }
 
+  /// Nightly, because it climbs a whole ladder. [#anOpenLoopAtItsBoundEndsAsOverloadedWithBothRates] has such a step.
   @ParameterizedTest
   @ValueSource(strings = "--device nvme --nodes 1")
+  @Tag("nightly")
   void theLadderOfAFastDiskEndsAtAnOverloadedStep(String options) throws IOException {
     Cell cell = run(EXPERIMENTS + "tail-latency.yaml --workload b --data 5MB --engines bitcask " + options,
         "points=default", "workload.overwrites=0", "workload.preconditioning=0", "ladder.overwrites=0",

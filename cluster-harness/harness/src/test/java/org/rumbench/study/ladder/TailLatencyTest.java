@@ -204,8 +204,9 @@ class TailLatencyTest {
         .containsOnly(Double.valueOf(run.record().provenance().configuration().getOrDefault(CommonRate.BASE, "")));
   }
 
+  /// Nightly, because the deep tier has other runs of this experiment, and others with scans.
   @Test
-  @Tag("deep")
+  @Tag("nightly")
   void scansGetAUsableStep(@TempDir Path directory) throws Exception {
     StoredRun run = run(directory, "engines=leveled workload.spec=e workload.dataBytes=40MB ladder.overwrites=1");
 

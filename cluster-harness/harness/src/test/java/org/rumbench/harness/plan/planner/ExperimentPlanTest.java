@@ -210,7 +210,9 @@ class ExperimentPlanTest {
   }
 
   /// Those with outside engines need a module that need not be there.
+  /// Nightly, because [PinnedPlansTest] also plans the built-in experiments.
   @Test
+  @Tag("nightly")
   void everyExperimentOfOursHasAPlan() throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.list(Path.of("../../workloads/experiments"))) {

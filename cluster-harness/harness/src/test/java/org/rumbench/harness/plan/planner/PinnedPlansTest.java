@@ -49,7 +49,9 @@ class PinnedPlansTest {
     PinnedPlans.compare("replay.txt", lines.stream().map(line -> line.replace(directory + "/", "")).toList());
   }
 
+  /// Nightly, because it makes a plan for every key. [#builtInExperiments] pins plans in the deep tier.
   @Test
+  @Tag("nightly")
   void anotherValueOfEachKeyOnEachTarget() throws IOException {
     List<String> lines = new ArrayList<>();
     for (Setting setting : Settings.of(List.of(), List.of()).all()) {
