@@ -15,6 +15,7 @@ settings:
   durability: buffered
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2}
   memory.autoRatio: 5
+  slowRequests: open-loop
   workload: {spec: a, records: 20000, update: whole-record, ageing: 3, overwrites: 0}
 phases:
   # Each of the four blocks of an interval spans one compaction cycle of size-tiered.

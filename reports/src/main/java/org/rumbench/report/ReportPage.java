@@ -42,9 +42,20 @@ public final class ReportPage {
   private static final String NOTICE = "notice";
 
   /// What a page gets from beside the record: the tails over time, finished HTML, and a quickstart's simulation.
+  ///
+  /// @param simulated the view of that simulation, if it has the run's only tails
   private record Extras(
       Map<String, SortedMap<Double, Double>> tails, String departures, RawFiles files, String siteLinks,
-      Optional<TailSimulation> simulation) {}
+      Optional<TailSimulation> simulation, Optional<View> simulated) {
+    static final Extras NONE = new Extras(Map.of(), "", RawFiles.NONE, "", Optional.empty(), Optional.empty());
+
+    static Extras of(StoredRun run, View view, String departures, RawFiles files, String siteLinks) throws IOException {
+      StoredRun other = run.simulatedTails().orElse(null);
+      Optional<View> simulated = other == null ? Optional.empty() : Optional.of(view.ofOther(other, histograms(other)));
+      return new Extras(TailOverTime.of(other == null ? run : other), departures, files, siteLinks,
+          TailSimulation.of(run), simulated);
+    }
+  }
 
   private ReportPage() {}
 
@@ -71,8 +82,8 @@ public final class ReportPage {
 
   private static String render(StoredRun run, List<StudyView> studies, RawFiles files, String siteLinks)
       throws IOException {
-    return render(run.record(), View.of(run.record(), run.timeline(), histograms(run)), studies,
-        new Extras(TailOverTime.of(run), DepartureSection.html(run), files, siteLinks, TailSimulation.of(run)));
+    View view = View.of(run.record(), run.timeline(), histograms(run));
+    return render(run.record(), view, studies, Extras.of(run, view, DepartureSection.html(run), files, siteLinks));
   }
 
   private static Map<String, Histogram> histograms(StoredRun run) throws IOException {
@@ -100,7 +111,7 @@ public final class ReportPage {
   /// @param histograms histograms by the file name that latency summaries give; missing ones are left out of curves
   public static String render(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
     View view = View.of(run, timeline, histograms);
-    return render(run, view, List.of(), new Extras(Map.of(), "", RawFiles.NONE, "", Optional.empty()));
+    return render(run, view, List.of(), Extras.NONE);
   }
 
   /// Draws every figure of a stored run as an SVG file of its own, by file name in the order of the page.
@@ -134,8 +145,7 @@ public final class ReportPage {
 
   private static Figures drawn(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
-    String ignored = render(
-        run.record(), view, studies, new Extras(TailOverTime.of(run), "", RawFiles.NONE, "", TailSimulation.of(run)));
+    String ignored = render(run.record(), view, studies, Extras.of(run, view, "", RawFiles.NONE, ""));
     return view.figures();
   }
 
@@ -159,7 +169,10 @@ public final class ReportPage {
     boolean isSummaryOpen = !isLadder && extras.simulation.filter(TailSimulation::hasTable).isEmpty();
     body.append(Page.section("summary", "Summary", isSummaryOpen, DetailSection.html(view, answer.table().rivals())
         + Page.folded("Operations and resource use by phase", PhaseTables.html(view))));
-    studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study, answer)));
+    for (StudyView study : studies.stream().filter(each -> !each.isLead()).toList()) {
+      View own = extras.simulated.filter(_ -> study.name().equals(TailSimulation.STUDY)).orElse(view);
+      body.append(StudySection.html(own, study, answer));
+    }
     body.append(DriversSection.html(run));
     View swept = view.ofWorkloads();
     boolean hasSweep = swept.points().equals(view.points()) || !SweptKeys.ofSweeps(view.run()).isEmpty();
@@ -182,17 +195,23 @@ public final class ReportPage {
         extras.siteLinks + Page.navigation(body.toString()) + "<main>\n" + body + "</main>\n");
   }
 
-  private static String timings(View view, Extras extras) {
+  private static String timings(View measured, Extras extras) {
+    View view = extras.simulated.orElse(measured);
+    String source = extras.simulated.flatMap(_ -> extras.simulation)
+        .map(simulation -> Page.paragraph("note", simulation.heading() + ". These times are modelled.")).orElse("");
+    RawFiles files = extras.simulated.isPresent() ? RawFiles.NONE : extras.files;
     String latency = LatencySection.html(view);
-    return Page.section("latency", "Latency", latency.isEmpty() ? "" : latency + Page.paragraph("note",
+    return Page.section("latency", "Latency", latency.isEmpty() ? "" : source + latency + Page.paragraph("note",
             "Curves come from merged histograms of the complete repeats and end at the last percentile with ten "
                 + "samples beyond it; the data table has the maximum. " + PairedFinding.droppedRounds(view.run())))
-        + Page.section("time", "Over time", view.points().size() == 1, new TimeOverlay(view, extras.tails).html()
-            + Page.folded("Flushes and compactions of each design", TimeSection.html(view, extras.files)));
+        + Page.section("time", "Over time", view.points().size() == 1,
+            source + new TimeOverlay(view, extras.tails).html()
+                + Page.folded("Flushes and compactions of each design", TimeSection.html(view, files)));
   }
 
   private static String amplification(View view) {
-    return Page.section("amplification", "Amplification", view.points().size() == 1, AmplificationSection.html(view));
+    return Page.section(
+        "amplification", "Amplification", view.ofWorkloads().points().size() == 1, AmplificationSection.html(view));
   }
 
   private static String header(RunRecord run, String subtitle) {

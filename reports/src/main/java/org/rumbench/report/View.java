@@ -19,6 +19,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.StoredRun;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.result.VariantCells;
 
@@ -41,6 +42,12 @@ record View(
     RunRecord run = VariantCells.defaults(whole);
     List<CellSummary> summaries = CellSummary.of(run);
     return new View(run, timeline, histograms, summaries, new Figures(Conditions.whiskers(run)), new Conditions(run));
+  }
+
+  /// The view of another run on the same page.
+  View ofOther(StoredRun other, Map<String, Histogram> itsHistograms) {
+    RunRecord record = other.record();
+    return new View(record, other.timeline(), itsHistograms, CellSummary.of(record), figures, new Conditions(record));
   }
 
   /// This view without the points that only aged a store for the others.

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.DrainedThroughput;
 import org.rumbench.analysis.metric.Metric;
@@ -142,6 +143,8 @@ public final class Studies {
         views.add(withRemaining(view, summaries, metrics(name, run.record().cells())));
       }
     }
+    whole.simulatedTails().stream().flatMap(simulated -> views(complete(simulated)).stream())
+        .filter(view -> view.name().equals(TailSimulation.STUDY)).forEach(views::add);
     views.sort(Comparator.comparing(view -> !view.isLead()));
     return views;
   }

@@ -96,7 +96,7 @@ final class MemoryEngine extends ForwardingEngine {
     try {
       bitcask.get(key, offset, length, purpose, nowMillis, result, read);
       boolean isValue = result.outcome() == ReadOutcome.VALUE && result.isCopied();
-      if (isValue && (purpose == IoPurpose.USER_READ || purpose == IoPurpose.READ_BEFORE_WRITE)) {
+      if (isValue && purpose.kind() == IoPurpose.Kind.READ) {
         admit(shard, hash, key, offset, length, result, read, now);
       }
     } finally {

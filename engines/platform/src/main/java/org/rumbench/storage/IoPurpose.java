@@ -59,7 +59,9 @@ public enum IoPurpose {
   /// A node's own identity and membership state.
   NODE_METADATA(Kind.CLUSTER),
   /// The harness's own output, subtracted from device figures.
-  HARNESS(Kind.HARNESS);
+  HARNESS(Kind.HARNESS),
+  /// Reads that the harness makes on a replica to fill its caches, before those of clients are counted.
+  PRELOAD(Kind.READ);
 
   /// The groups that make designs comparable.
   public enum Kind {

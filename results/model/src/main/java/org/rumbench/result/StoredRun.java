@@ -52,6 +52,21 @@ public record StoredRun(Path directory, RunRecord record, List<TimelineRow> time
     return Files.exists(directory.resolve(RunStore.SIMULATION_MARKER));
   }
 
+  /// Whether that simulation replaces its latency phase. Older quickstarts have both.
+  public boolean hasOnlySimulatedTails() {
+    return expectsSimulation() && record.cells().stream().allMatch(cell -> cell.phase(Phase.RUN).isEmpty());
+  }
+
+  /// The simulated run that has its tails; empty unless it [#hasOnlySimulatedTails], and that run can be read. Its
+  /// answer says why not.
+  public Optional<StoredRun> simulatedTails() {
+    try {
+      return hasOnlySimulatedTails() ? simulation() : Optional.empty();
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
   /// Loads the simulated run in its directory; empty if none was published there.
   public Optional<StoredRun> simulation() throws IOException {
     Path simulated = directory.resolve(RunStore.SIMULATION_DIRECTORY);

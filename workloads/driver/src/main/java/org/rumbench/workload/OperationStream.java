@@ -132,6 +132,17 @@ final class OperationStream extends OperationSource {
     return false;
   }
 
+  /// The loaded records, and those that the operations so far have inserted.
+  long recordCount() {
+    return spec.records() + inserts;
+  }
+
+  /// The record that a read at this position of the stream would choose now.
+  long recordAt(long index) {
+    cursor.moveTo(index, inserts, deletes);
+    return workload.existingRecord();
+  }
+
   private OperationType typeAt(long index) {
     cursor.moveTo(index, 0, 0);
     return workload.drawType();

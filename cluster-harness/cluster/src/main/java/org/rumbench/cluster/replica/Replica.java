@@ -450,6 +450,11 @@ public final class Replica {
     return engine().awaitIdle();
   }
 
+  /// Fills the caches of its engine in the background; the replica must be open.
+  public JobHandle preload(Preload reads) {
+    return environment.scheduler().submit(reads.on(engine()), Priority.BACKGROUND);
+  }
+
   /// See [StorageEngine#setDeletionsLimited].
   public void setDeletionsLimited(boolean isLimited) {
     engine().setDeletionsLimited(isLimited);

@@ -21,6 +21,11 @@ public interface CellLauncher {
     return true;
   }
 
+  /// The most cells that run side by side.
+  default int cores() {
+    return Runtime.getRuntime().availableProcessors();
+  }
+
   /// A new cooldown for the exits of its cells.
   default Cooldown cooldown() {
     return new Cooldown(System::currentTimeMillis, Cooldown.MAX_MILLIS);

@@ -28,6 +28,8 @@ import org.rumbench.workload.PhaseResult;
 
 /// Turns what the driver recorded of a phase into the phase's record, and writes the histogram logs that go with it.
 final class PhaseRecords {
+  private static final int MAX_SIMULATED_INTERVALS = 60;
+
   private final Path output;
   private final String cellId;
   private final boolean isTrace;
@@ -120,13 +122,30 @@ final class PhaseRecords {
     for (Map.Entry<LatencySeries, Map<LatencyPart, LatencyHistogram>> series : result.latencies().entrySet()) {
       for (Map.Entry<LatencyPart, LatencyHistogram> kind : series.getValue().entrySet()) {
         List<Histogram> intervals = kind.getKey() == LatencyPart.RESPONSE && !series.getKey().isPart()
-            ? result.responses(OperationType.valueOf(series.getKey().name()), span.beginMillis())
+            ? bounded(result.responses(OperationType.valueOf(series.getKey().name()), span.beginMillis()))
             : span.asLog(kind.getValue().copy());
         LatencyKind stored = series.getKey().isPart() ? LatencyKind.PROBE : LatencyKind.valueOf(kind.getKey().name());
         summaries.add(write(phase, series.getKey().name(), stored, intervals));
       }
     }
     return summaries;
+  }
+
+  /// Merges the seconds of a long simulation. Each costs little to make, but every reader of the log must decode it.
+  private List<Histogram> bounded(List<Histogram> seconds) {
+    if (!settings.target().hasVirtualTime() || seconds.size() <= MAX_SIMULATED_INTERVALS) {
+      return seconds;
+    }
+    int width = Math.ceilDiv(seconds.size(), MAX_SIMULATED_INTERVALS);
+    List<Histogram> merged = new ArrayList<>();
+    for (int index = 0; index < seconds.size(); index++) {
+      if (index % width == 0) {
+        merged.add(seconds.get(index));
+      } else {
+        merged.getLast().add(seconds.get(index));
+      }
+    }
+    return merged;
   }
 
   private LatencySummary write(String phase, String operation, LatencyKind kind, List<Histogram> intervals)

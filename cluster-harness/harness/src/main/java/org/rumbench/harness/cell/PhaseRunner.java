@@ -127,8 +127,9 @@ record PhaseRunner(
     double seconds = phase.durationSeconds() + (isLoad ? Objects.requireNonNullElse(phase.settleSeconds(), 0.0) : 0);
     double perSecond = isLoad ? Metric.LOAD_THROUGHPUT.ofPhase(phase).orElse(0) : phase.sustainedOperationsPerSecond();
     String rate = order.isSideBySide() ? "" : String.format(Locale.ROOT, "  %,9.0f op/s", perSecond);
+    String name = order.script().nameOf(phase.name()).orElse(PhaseNames.of(phase));
     progress.accept(
-        String.format(Locale.ROOT, "%-13s %5.1f s%s%s", PhaseNames.of(phase), seconds, rate, remarks(phase)));
+        CellMain.PHASE + String.format(Locale.ROOT, "%-13s %5.1f s%s%s", name, seconds, rate, remarks(phase)));
     if (phase.name().equals(Phase.JIT_WARM_UP)) {
       return; // The JSON writer would keep the compiler busy in the first measured phase.
     }

@@ -23,9 +23,11 @@ import org.rumbench.analysis.compare.SetupDifference;
 import org.rumbench.analysis.micro.MicroComparison;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.run.ComparisonTable;
+import org.rumbench.harness.run.QuickstartTails;
 import org.rumbench.report.ComparisonPage;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.StoredRun;
 import org.rumbench.result.micro.MicroRun;
 import org.rumbench.study.Studies;
 import picocli.CommandLine;
@@ -78,13 +80,16 @@ final class CompareCommand implements Callable<Integer> {
     if (Stream.of(base, candidate).map(ResultsCommand::directory).anyMatch(MicroRun::isIn)) {
       return compareMicrobenchmarks();
     }
-    RunRecord first = load(base);
-    RunRecord second = load(candidate);
+    StoredRun storedBase = load(base);
+    StoredRun storedCandidate = load(candidate);
+    RunRecord first = storedBase.record();
+    RunRecord second = storedCandidate.record();
     Set<String> varied = new TreeSet<>();
     vary.forEach(key -> varied.addAll(keysOf(key, first, second)));
     RunComparison comparison = isOfCounts
         ? RunComparison.ofCounts(first, second, isAll, varied)
-        : RunComparison.of(first, second, isAll, varied);
+        : QuickstartTails.compare(
+            storedBase, storedCandidate, (one, other) -> RunComparison.of(one, other, isAll, varied));
     PrintWriter out = spec.commandLine().getOut();
     Unfinished.sentences(first, second).forEach(out::println);
     out.flush();
@@ -155,9 +160,9 @@ final class CompareCommand implements Callable<Integer> {
         .orElse("see ./rumbench settings");
   }
 
-  private static RunRecord load(String run) {
+  private static StoredRun load(String run) {
     try {
-      return Studies.complete(RunStore.load(ResultsCommand.directory(run))).record();
+      return Studies.complete(RunStore.load(ResultsCommand.directory(run)));
     } catch (IOException e) {
       throw new UserException(String.valueOf(e.getMessage()));
     }

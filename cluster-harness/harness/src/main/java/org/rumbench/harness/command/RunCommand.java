@@ -44,7 +44,7 @@ final class RunCommand extends MeasuringCommand {
   private boolean requiresGoals;
 
   @Option(names = "--no-simulation",
-      description = "End the quickstart after its measurement, without simulating the tails.")
+      description = "Measure the quickstart's tails on this machine, instead of simulating them.")
   private boolean skipsSimulation;
 
   @Override

@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 /// The options of `run` that spell settings.
 final class SetupOptions {
   @Option(names = "--workload", paramLabel = "SPEC",
-      description = "A YCSB workload from a to f, a YCSB workload file, or an imported trace.")
+      description = "A YCSB workload from a to f, a YCSB workload file, or an imported trace. Separate several by "
+          + "commas.")
   private @Nullable String workload;
 
   @Option(names = {"--engines", "--engine"}, paramLabel = "NAMES",
@@ -107,10 +108,11 @@ final class SetupOptions {
   Map<String, String> settings() {
     Map<String, String> settings = new TreeMap<>();
     given().forEach((option, text) -> {
-      if (option != RunOption.ENGINES && !(option == RunOption.WORKLOAD && Files.exists(Path.of(text)))) {
+      if (option != RunOption.ENGINES && option != RunOption.WORKLOAD) {
         refuseList("--" + option.word(), option.word(), text);
       }
-      settings.putAll(option.settings(text));
+      boolean isList = option == RunOption.WORKLOAD && text.contains(",") && !Files.exists(Path.of(text));
+      settings.putAll(isList ? Map.of(CommandSweep.keyOf(option.word()), text) : option.settings(text));
     });
     for (String sweep : sweeps) {
       String[] parts = sweep.split("=", 2);

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.TimeForecast;
-import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
+import org.rumbench.harness.plan.planner.PlannedRun;
 import org.rumbench.harness.run.QuickstartTails;
 
 /// The forecast durations of the experiments in a directory. Planning them all takes seconds, so those of the built-in
@@ -46,11 +46,13 @@ final class StoredDurations {
   }
 
   static double plannedSeconds(ExperimentFile experiment) {
-    ExperimentPlan plan = ExperimentPlan.of(experiment, Map.of(), Engines.all());
-    Optional<QuickstartTails> tails = experiment.path().endsWith(QuickstartTails.QUICKSTART + ".yaml")
-        ? QuickstartTails.of(experiment.path().resolveSibling(""), plan)
-        : Optional.empty();
-    return TimeForecast.seconds(plan) + tails.map(each -> TimeForecast.seconds(each.plan())).orElse(0.0);
+    PlannedRun run = PlannedRun.of(experiment, Map.of());
+    if (!experiment.path().endsWith(QuickstartTails.QUICKSTART + ".yaml")) {
+      return TimeForecast.seconds(run.plan());
+    }
+    ExperimentPlan measured = QuickstartTails.measuredPart(run).orElse(run).plan();
+    return TimeForecast.seconds(measured)
+        + TimeForecast.seconds(QuickstartTails.of(experiment.path().resolveSibling(""), measured).plan());
   }
 
   /// What precedes the duration in an experiment's line; empty if its file cannot be read.

@@ -29,6 +29,7 @@ import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.node.system.NodeHost;
 import org.rumbench.cluster.node.system.NodeSpec;
 import org.rumbench.cluster.node.system.Surroundings;
+import org.rumbench.cluster.replica.Preload;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.harness.UserException;
@@ -164,6 +165,10 @@ public final class NodeProcessMain {
         yield done(running().host().begin(node -> node.replica().settle().completion()));
       }
       case AWAIT_COMPACTION -> done(running().host().begin(node -> node.replica().awaitIdle().completion()));
+      case PRELOAD -> {
+        Preload reads = Pipe.JSON.treeToValue(argument, Preload.class);
+        yield done(running().host().begin(node -> node.replica().preload(reads).completion()));
+      }
       case LIMIT_DELETIONS -> {
         running().host().run(node -> node.replica().setDeletionsLimited(argument.asBoolean()));
         yield true;

@@ -60,6 +60,8 @@ final class Pipe {
     SETTLE,
     /// The same without a flush.
     AWAIT_COMPACTION,
+    /// Takes the reads that fill the engine's caches, and replies when they are done.
+    PRELOAD,
     /// Restores the engine's rate limit for deletions if the argument is true, and else lifts it.
     LIMIT_DELETIONS,
     /// Returns the fraction of the engine's bytes that stayed in the page cache.

@@ -28,6 +28,7 @@ import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.net.system.Waiting;
+import org.rumbench.cluster.replica.Preload;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.Fence;
 import org.rumbench.engine.OwnAccount;
@@ -233,6 +234,11 @@ public final class ProcessTarget implements MeasuredTarget {
   @Override
   public void awaitCompaction() {
     afterReplicas(Pipe.Command.AWAIT_COMPACTION);
+  }
+
+  @Override
+  public void preload(Preload reads) {
+    onAll(id -> nodes.get(id).process().send(Pipe.Command.PRELOAD, reads, Boolean.class));
   }
 
   @Override

@@ -20,8 +20,12 @@ record Batches(int cores, long memoryMib, long freeDiskBytes, boolean isDiskInMe
   private static final double MAX_DISK_FRACTION = 0.8;
 
   static List<Batch> onThisMachine(ExperimentPlan plan) {
+    return onThisMachine(plan, Runtime.getRuntime().availableProcessors());
+  }
+
+  static List<Batch> onThisMachine(ExperimentPlan plan, int cores) {
     Path data = RunDirectories.nearestExisting(RunDirectories.plannedData(plan));
-    return new Batches(Runtime.getRuntime().availableProcessors(), Machine.physicalMemoryBytes() >> 20,
+    return new Batches(cores, Machine.physicalMemoryBytes() >> 20,
         data.toFile().getUsableSpace(), Machine.isInMemory(data)).of(plan);
   }
 

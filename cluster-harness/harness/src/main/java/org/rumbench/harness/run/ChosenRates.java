@@ -1,8 +1,8 @@
 package org.rumbench.harness.run;
 
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,8 +39,13 @@ final class ChosenRates {
   /// By design, what the study of saturation observed in each finished ageing.
   private final Map<Ageing, Map<String, Map<String, Double>>> diskTimes = new HashMap<>();
   private final Map<String, String> settings = new HashMap<>();
-  private final List<String> lines = new ArrayList<>();
+  /// By the id of the cell after which each was told.
+  private final Map<String, String> lines = new LinkedHashMap<>();
   private final RecordedRates recorded;
+
+  /// Of the slowest design's saturation throughput, a base rate may be so much above or below. An open loop at 60 % of
+  /// the base then has 50 to 70 %.
+  private static final double MAX_ERROR = 1 / 6.0;
 
   private record Announced(String cellId, String base) {}
 
@@ -75,8 +80,50 @@ final class ChosenRates {
     return announced != null && isOpen ? applied.with(Map.of(CommonRate.BASE, announced.base)) : applied;
   }
 
+  /// Whether the base rate of a cell's point comes from an estimate of a saturation throughput, which may be wrong.
+  boolean isEstimated(PlannedCell cell) {
+    Configuration configuration = recorded.apply(cell).configuration();
+    return CommonRate.SATURATION.in(configuration) && !CommonRate.ACROSS_POINTS.in(configuration)
+        && cell.phases().stream().anyMatch(phase -> CommonRate.isPending(configuration, phase));
+  }
+
+  /// The saturation throughput of the slowest of a point's `cells`, if their base rate was too far from it.
+  static Optional<Double> missedThroughput(List<Cell> cells) {
+    // An overloaded cell may have failed, but its disk time still holds.
+    Optional<Double> slowest = cells.stream()
+        .flatMap(cell -> CommonRate.ofStudy(cell, Saturation.OF_RUN.key()).stream()).min(Double::compare);
+    return baseOf(cells).flatMap(base -> slowest.filter(throughput -> Math.abs(base / throughput - 1) > MAX_ERROR));
+  }
+
+  private static Optional<Double> baseOf(List<Cell> cells) {
+    return cells.stream().flatMap(cell -> CommonRate.ofStudy(cell, CommonRate.BASE).stream()).findFirst();
+  }
+
+  /// Takes note that the base rate of these `cells` stays, although it has missed a `throughput`. Returns the notice.
+  String keepMissed(List<Cell> cells, double throughput) {
+    Cell last = cells.getLast();
+    String text = String.format(Locale.ROOT,
+        "notice: the base rate%s is %.0f %% of the slowest design's throughput; to match it, set %s=%.0f",
+        last.sweep().isEmpty() ? "" : " at " + last.pointName(), 100 * baseOf(cells).orElseThrow() / throughput,
+        CommonRate.BASE, throughput);
+    lines.put(last.id(), text);
+    return text;
+  }
+
+  /// Forgets the `cells` of a point's first repeat, of which `first` is one. They get the base rate of `throughput`.
+  void correct(PlannedCell first, List<Cell> cells, double throughput) {
+    double corrected = CommonRate.baseOf(throughput, first.configuration());
+    baseByPoint.remove(first.point());
+    baseByGroup.remove(first.rateGroup());
+    announcedByGroup.put(first.rateGroup(), new Announced(first.id(), plain(corrected)));
+    cells.forEach(cell -> lines.remove(cell.id()));
+  }
+
+  /// What to tell the user about a rate. A line that is no notice only says which rate was chosen.
+  record Line(String text, boolean isNotice) {}
+
   /// Takes note of a finished cell, and returns what to tell the user about its rates.
-  Optional<String> onMeasured(PlannedCell planned, Cell cell) {
+  Optional<Line> onMeasured(PlannedCell planned, Cell cell) {
     Configuration configuration = apply(planned).configuration();
     StudyResult saturation = cell.studyResults().get(Saturation.STUDY);
     if (saturation != null && planned.script().agesForOthers() && cell.isComplete()) {
@@ -118,17 +165,16 @@ final class ChosenRates {
       String hint = isOfWholeRun ? "repeat it with --set" : "this point has";
       Announced announced = announcedByGroup.get(planned.rateGroup());
       String chooser = announced == null ? cell.id() : announced.cellId;
-      if (saturation != null) {
-        chooser = "an estimate for " + (planned.script().startsPrepared() ? "the slowest" : chooser);
-      }
-      return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
-          rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : chooser, hint,
-          CommonRate.BASE, text));
+      String source = shared.isPresent() || saturation != null ? "the slowest" : chooser;
+      return note(cell, false, String.format(Locale.ROOT,
+          "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
+          rate, common.size() > 1 ? " and up" : "", source, hint, CommonRate.BASE, text));
     }
     double maxUtilization = configuration.target().hasVirtualTime() ? MAX_SIMULATED_UTILIZATION : MAX_UTILIZATION;
-    return rate <= maxUtilization * throughput || (ofStudy.isPresent() && saturation == null)
+    boolean isCheckedLater = isEstimated(planned) && !planned.isVariant();
+    return rate <= maxUtilization * throughput || (ofStudy.isPresent() && saturation == null) || isCheckedLater
         ? Optional.empty()
-        : note(String.format(Locale.ROOT,
+        : note(cell, true, String.format(Locale.ROOT,
             "notice: %,.0f op/s is %.0f %% of the throughput of %s, so queueing inflates its tail; lower %s.rate",
             rate, 100 * rate / Math.max(1, throughput), cell.id(), common.getFirst().name()));
   }
@@ -161,9 +207,9 @@ final class ChosenRates {
     return BigDecimal.valueOf(rate).stripTrailingZeros().toPlainString();
   }
 
-  private Optional<String> note(String line) {
-    lines.add(line);
-    return Optional.of(line);
+  private Optional<Line> note(Cell cell, boolean isNotice, String text) {
+    lines.put(cell.id(), text);
+    return Optional.of(new Line(text, isNotice));
   }
 
   /// What was chosen, as settings of the whole run.
@@ -173,6 +219,6 @@ final class ChosenRates {
 
   /// What the user was told, in the form of [PlanText#lines].
   List<String> lines() {
-    return lines;
+    return List.copyOf(lines.values());
   }
 }

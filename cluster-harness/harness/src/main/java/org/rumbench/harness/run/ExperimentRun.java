@@ -3,7 +3,6 @@ package org.rumbench.harness.run;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -14,19 +13,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.analysis.answer.NextStep;
 import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.answer.Unfinished;
 import org.rumbench.analysis.compare.RunComparison;
-import org.rumbench.analysis.text.ShellWords;
 import org.rumbench.analysis.verdict.GoalGate;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellLauncher;
-import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.machine.DiskLibrary;
 import org.rumbench.harness.machine.HiccupMeter;
 import org.rumbench.harness.machine.Home;
@@ -35,7 +30,6 @@ import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.SyncProbe;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
-import org.rumbench.harness.plan.planner.PlannedRun;
 import org.rumbench.harness.plan.planner.RunInputs;
 import org.rumbench.harness.plan.store.Emulation;
 import org.rumbench.harness.processes.HostCheck;
@@ -106,7 +100,7 @@ public final class ExperimentRun {
 
   /// What an experiment would do, printed; runs nothing.
   public void printPlan(String nameOrPath, Map<String, String> given) {
-    printPlan(RunStart.of(home, nameOrPath, given, commandLine));
+    printPlan(RunStart.of(home, nameOrPath, given, commandLine, simulatesTails));
   }
 
   private void printPlan(RunStart start) {
@@ -123,7 +117,7 @@ public final class ExperimentRun {
       RunDirectories.checkSpace(plan, keptBytes);
       MachineLimits.ofThisMachine().check(plan);
     } catch (UserException refusal) {
-      List<String> lines = outlined(PlanText.lines(plan));
+      List<String> lines = outlined(PlanText.lines(plan), plan);
       lines.forEach(terminal::println);
       if (lines.stream().noneMatch(line -> line.startsWith("disk: "))) {
         RunDirectories.diskLine(plan).ifPresent(terminal::println);
@@ -143,7 +137,7 @@ public final class ExperimentRun {
   }
 
   private void printLines(RunStart start) {
-    outlined(lines(start)).forEach(terminal::println);
+    outlined(lines(start), start.plan()).forEach(terminal::println);
     if (!isBrief) {
       PlanText.derived(start.plan()).forEach(terminal::println);
     }
@@ -157,7 +151,7 @@ public final class ExperimentRun {
   public int run(String nameOrPath, Map<String, String> given, @Nullable Path out)
       throws IOException, InterruptedException {
     inputs.watchClassPath();
-    return execute(RunStart.of(home, nameOrPath, given, commandLine), out);
+    return execute(RunStart.of(home, nameOrPath, given, commandLine, simulatesTails), out);
   }
 
   /// Measures the cells that a stored or killed run lacks. `experiment` is the user's copy of its experiment file.
@@ -169,8 +163,9 @@ public final class ExperimentRun {
     if (checkpoint.isComplete(start.plan()) && tailsToDo(start).isPresent()) {
       inputs.watch(start.plan());
       start.requireSameSoftware(home.source());
-      tell(start, checkpoint.run(), simulateTails(start, checkpoint.run()).stream().toList(), null);
-      return isInterrupted ? INTERRUPTED : statusOf(checkpoint.run().record());
+      Optional<String> failure = simulateTails(start, checkpoint.run());
+      tell(start, checkpoint.run(), failure.stream().toList(), null);
+      return isInterrupted ? INTERRUPTED : failure.isPresent() ? FAILED : statusOf(checkpoint.run().record());
     }
     if (checkpoint.isComplete(start.plan())) {
       terminal.println(checkpoint.target() + " is complete; add repeats with --repeats "
@@ -194,7 +189,7 @@ public final class ExperimentRun {
     }
     RunRecord base = Studies.complete(earlier).record();
     RunRecord candidate = Studies.complete(Objects.requireNonNull(result)).record();
-    RunComparison comparison = RunComparison.of(base, candidate);
+    RunComparison comparison = QuickstartTails.compare(earlier, Objects.requireNonNull(result), RunComparison::of);
     terminal.println();
     Unfinished.sentences(base, candidate).forEach(terminal::println);
     start.compareSetup(candidate.provenance()).forEach(terminal::println);
@@ -247,13 +242,16 @@ public final class ExperimentRun {
       progress.onPlan(plan.cells());
       PendingRun pending = directories.pending();
       pending.write(RunInputs.FILE, start.inputs());
-      if (saved != null ? start.hasTails() : tailsToDo(start).isPresent()) {
+      if (start.hasTails()) {
         QuickstartTails.mark(pending);
       }
       Floor floor = checkpoint == null ? probe(directories, hosts.isEmpty()) : checkpoint.run().record().floor();
       RunFlow.Saving saving = measured -> save(directories, assembly.record(measured, floor), measured);
       RunFlow running =
           new RunFlow(plan, start.rates(), launcher, directories, stores, inputs, terminal, progress, saving);
+      if (start.hasTails()) {
+        running.startClustersTogether();
+      }
       if (checkpoint != null) {
         checkpoint.copyTo(pending);
         running.continueFrom(checkpoint);
@@ -279,27 +277,25 @@ public final class ExperimentRun {
 
   private List<String> lines(RunStart start) {
     ExperimentPlan plan = start.plan();
-    if (!wantsTails(start)) {
+    return tailsToDo(start).map(tails -> PlanText.lines(plan, tails)).orElseGet(() -> {
       Optional<String> smaller = SmallerData.notice(start.planned(), Runtime.getRuntime().availableProcessors());
       return Stream.concat(PlanText.lines(plan).stream(), smaller.stream()).toList();
-    }
-    return tailsToDo(start).map(tails -> PlanText.lines(plan, tails)).orElseGet(() ->
-        Stream.concat(PlanText.lines(plan).stream(), Stream.of(QuickstartTails.noneNotice(plan))).toList());
+    });
   }
 
   /// The lines that precede a run.
   private List<String> header(RunStart start) {
     List<String> lines = new ArrayList<>(lines(start));
     PlanText.closingNotice(start.plan()).ifPresent(lines::remove);
-    return outlined(lines);
+    return outlined(lines, start.plan());
   }
 
-  private List<String> outlined(List<String> lines) {
-    return isBrief ? PlanText.outline(lines) : lines;
+  private List<String> outlined(List<String> lines, ExperimentPlan plan) {
+    return isBrief ? PlanText.outline(lines, plan.experiment().hasDistinctRows()) : lines;
   }
 
   private Optional<QuickstartTails> tailsToDo(RunStart start) {
-    return wantsTails(start) ? QuickstartTails.of(home.experiments(), start.plan()) : Optional.empty();
+    return wantsTails(start) ? Optional.of(QuickstartTails.of(home.experiments(), start.plan())) : Optional.empty();
   }
 
   /// Whether a simulation is to follow the measured cells, and no earlier attempt has finished it.
@@ -309,7 +305,7 @@ public final class ExperimentRun {
     return simulatesTails && start.hasTails() && !isFinished;
   }
 
-  /// Returns why the simulation left no result, if it failed so. The measured run is published already.
+  /// Returns why the simulation failed, if it did. The measured run is published already.
   private Optional<String> simulateTails(RunStart start, StoredRun measured) throws IOException, InterruptedException {
     Optional<String> failure = Optional.empty();
     QuickstartTails tails = tailsToDo(start).orElse(null);
@@ -323,7 +319,10 @@ public final class ExperimentRun {
         part.interrupt();
       }
       try {
-        tails.runWith(part, measured);
+        int status = tails.runWith(part, measured);
+        if (status == FAILED || status == OVERLOADED) {
+          failure = Optional.of("to simulate the tails of every design");
+        }
       } catch (IOException | RuntimeException | Error e) {
         failure = Optional.of("to simulate the tails: " + Objects.requireNonNullElse(e.getMessage(), e.toString()));
       } finally {
@@ -382,7 +381,7 @@ public final class ExperimentRun {
     if (isInterrupted) {
       return INTERRUPTED;
     }
-    return running.failures().isEmpty() && (!requiresGoals || meetsGoals(stored)) ? statusOf(stored.record()) : FAILED;
+    return failures.isEmpty() && (!requiresGoals || meetsGoals(stored)) ? statusOf(stored.record()) : FAILED;
   }
 
   private boolean meetsGoals(StoredRun stored) {
@@ -417,73 +416,12 @@ public final class ExperimentRun {
     return Floor.of(null, null, probes, List.of());
   }
 
-  /// `earlyEnd` says why the run ended before its plan did, if so.
   private void tell(RunStart start, StoredRun stored, List<String> failures, @Nullable String earlyEnd)
       throws IOException {
     if (isPart) {
       Stream.ofNullable(earlyEnd).forEach(terminal::println);
-      return;
-    }
-    boolean hasAllCells = Unfinished.of(stored.record()).isEmpty();
-    terminal.println();
-    AnsweredRun answered = AnsweredRun.of(stored);
-    terminal.print(isBrief ? RunText.firstScreen(answered) : RunText.render(answered));
-    failures.forEach(line -> terminal.println("FAILED " + line));
-    if (failures.isEmpty() && earlyEnd == null) {
-      terminal.print(UnexpectedOverloads.text(stored.record()));
-    }
-    if (earlyEnd != null) {
-      terminal.println(earlyEnd);
-      // The floor may still be missing.
-      if (hasAllCells && stored.record().cells().stream().allMatch(cell -> cell.drivers() == null)) {
-        terminal.println("finish it with " + Unfinished.resumeCommand(stored.record(), stored.directory().toString()));
-      }
-    }
-    new PreparedDirectory(stored.directory()).find().ifPresent(kept -> terminal.println("prepared stores stay in "
-        + kept + " for --resume; ./rumbench leftovers --remove "
-        + ShellWords.quoted(stored.directory().toAbsolutePath().resolveSibling("").toString()) + " deletes them"));
-    String next = hasAllCells ? RunText.wrap(start.plan().experiment().next(), RunText.TABLE_COLUMNS) : "";
-    if (earlyEnd == null || !hasAllCells) {
-      next += RunText.nextStep(answered, true, step -> duration(start::planned, step)).orElse("");
-    }
-    if (hasAllCells) {
-      next += AdviseStep.text(start.planned());
-    }
-    terminal.print(next.isEmpty() ? "" : "\n" + next + "\n");
-    tellFiles(stored.directory(), hasAllCells);
-  }
-
-  private void tellFiles(Path directory, boolean hasAllCells) {
-    String run = ShellWords.quoted(directory.toString());
-    terminal.println("results " + directory);
-    if (isBrief) {
-      terminal.println("details ./rumbench results show " + run + " --details");
-    }
-    if (Files.exists(directory.resolve(RunStore.REPORT_FILE))) {
-      if (hasAllCells) {
-        // Beside the run, whose archive would otherwise include them.
-        String figures = ShellWords.quoted(directory + "-figures");
-        terminal.println("figures ./rumbench report " + run + " --figures " + figures);
-      }
-      terminal.println("report  " + directory.resolve(RunStore.REPORT_FILE));
-    }
-  }
-
-  /// The next step after a stored run, if there is one.
-  public Optional<String> nextStep(AnsweredRun run, boolean isResumable) {
-    return RunText.nextStep(
-        run, isResumable, step -> duration(() -> RunOrigin.of(run.stored()).plan(home, null, Map.of()), step));
-  }
-
-  /// Empty if the step cannot be planned here.
-  private String duration(Supplier<PlannedRun> planned, NextStep step) {
-    try {
-      ExperimentPlan plan = step.experiment().isEmpty()
-          ? planned.get().with(step.settings()).plan()
-          : PlannedRun.of(step.experiment(), home.experiments(), step.settings()).plan();
-      return TimeForecast.of(plan, Batches.onThisMachine(plan));
-    } catch (UserException _) {
-      return "";
+    } else {
+      new RunEnding(home, terminal, isBrief).print(start.planned(), stored, failures, earlyEnd);
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.EmptyStore;
@@ -74,14 +75,19 @@ public final class PlanText {
       "(experiment|designs|sweep|workload|expiry|deletes|records|target|memory|concurrency|prepared stores|order|time"
           + "|disk): |simulation: |JIT compiler|notice|warning|assumptions");
 
+  /// The workloads of a suite may differ in these.
+  private static final Pattern OF_WORKLOADS = Pattern.compile("(records|memory) at ");
+
   /// Less disk space is worth a line only for prepared stores.
   private static final double LARGE_BYTES = 1e9;
 
   private PlanText() {}
 
   /// Those of the [#lines] that `--plan` prints: what is measured, for how long, and every notice and warning.
-  static List<String> outline(List<String> lines) {
-    return lines.stream().filter(line -> OUTLINE.matcher(line).lookingAt()).toList();
+  static List<String> outline(List<String> lines, boolean isSuite) {
+    return lines.stream()
+        .filter(line -> OUTLINE.matcher(line).lookingAt() || (isSuite && OF_WORKLOADS.matcher(line).lookingAt()))
+        .toList();
   }
 
   /// The lines, each a name, a colon and a text.
@@ -97,7 +103,7 @@ public final class PlanText {
   /// The lines of a quickstart together with its simulation.
   static List<String> lines(ExperimentPlan whole, QuickstartTails tails) {
     double tailsSeconds = TimeForecast.seconds(tails.plan(), Batches.onThisMachine(tails.plan()));
-    return lines(whole, Batches.onThisMachine(whole), tails.lines(), tailsSeconds);
+    return lines(whole, Batches.onThisMachine(whole), List.of(QuickstartTails.LINE), tailsSeconds);
   }
 
   /// `later` describes what follows the cells, and takes `laterSeconds`.
@@ -135,12 +141,14 @@ public final class PlanText {
     Map<Object, String> differences = new HashMap<>();
     add(lines, plan, "unequal options", cell -> cell.configuration().target().isExternal() ? "" : differences.computeIfAbsent(
         cell.sweep(), point -> EqualTerms.differences(cell.configuration(), designs.getOrDefault(point, List.of()))));
-    whole.cells().stream().filter(cell -> cell.script().agesForOthers()).map(PlanText::preparedStores)
-        .distinct().forEach(lines::add);
+    List<PlannedCell> ageings = whole.cells().stream().filter(cell -> cell.script().agesForOthers()).toList();
+    Groups.grouped(ageings, PlanText::ageingOfStore)
+        .forEach((text, cells) -> lines.add("prepared stores: " + storesPerDesign(cells) + " per design, " + text));
     add(lines, plan, "clones", cell -> cell.script().startsPrepared() && StoreKeys.JITTER.isOn(cell.configuration())
         ? "staggered, with " + StoreKeys.JITTER + "=" + StoreKeys.JITTER.in(cell.configuration())
         : "");
-    plan.cells().stream().filter(cell -> cell.script().startsPrepared()).findFirst()
+    // Without prepared stores, a quickstart would also lose its simulation.
+    plan.cells().stream().filter(cell -> cell.script().startsPrepared() && later.isEmpty()).findFirst()
         .ifPresent(cell -> lines.add("prepared stores: they give no cluster-write or cluster-space"
             + (cell.configuration().target().hasVirtualTime()
                 ? "; --set workload.prepared=off does"
@@ -323,10 +331,16 @@ public final class PlanText {
         .collect(Collectors.joining(" "));
   }
 
-  private static String preparedStores(PlannedCell ageing) {
+  private static String storesPerDesign(List<PlannedCell> ageings) {
+    long most = Groups.grouped(ageings, cell -> cell.design() + " " + cell.repeat()).values().stream()
+        .mapToLong(List::size).max().orElseThrow();
+    return most == 1 ? "one" : "up to " + most;
+  }
+
+  private static String ageingOfStore(PlannedCell ageing) {
     Configuration settings = ageing.configuration();
     double counted = ageing.script().overwrites(CellScript.Kind.COUNTED) / MethodChoice.ALLOWANCE;
-    return "prepared stores: one per design, aged by %s uncounted and %s counted unsynced overwrites, with %s"
+    return "aged by %s uncounted and %s counted unsynced overwrites, with %s"
         .formatted(Units.number(ageing.script().overwrites(CellScript.Kind.PRECONDITIONING)),
             Units.number(Math.rint(100 * counted) / 100),
             WorkloadWords.keys(WorkloadSettings.workload(settings).requests()));
@@ -340,8 +354,10 @@ public final class PlanText {
   private static String warmUp(PlannedCell cell) {
     CellScript script = cell.script();
     if (cell.script().startsPrepared()) {
-      return String.format(Locale.ROOT, "%,d operations fill the caches of a prepared store, and %,d count its reads",
-          CellScript.operations(script.load()), CellScript.operations(script.warmUp()));
+      long counted = CellScript.operations(script.warmUp());
+      return "reads on the replicas and " + counted(CellScript.operations(script.load()), "operation")
+          + " warm the caches of a prepared store, and "
+          + (counted == 0 ? "the latency phase counts" : counted(counted, "operation") + " count") + " its reads";
     }
     long uncounted = CellScript.operations(script.steps(CellScript.Kind.PRECONDITIONING));
     long operations = CellScript.operations(script.warmUp()) - uncounted;
@@ -385,8 +401,9 @@ public final class PlanText {
     }
     long lengthened = PhaseLength.isOn(configuration) ? PhaseLength.seconds(cell, step.plan(), 0) : seconds;
     if (lengthened > seconds && operations == 0) {
-      return name + " " + pace + ", about " + lengthened + " s, " + (PhaseLength.OVERWRITES.isOn(configuration)
+      return name + " " + pace + ", about " + lengthened + " s, " + (PhaseLength.followsOverwrites(configuration)
           ? "to write about " + percent(PhaseLength.OVERWRITES.in(configuration)) + " of the records"
+              + (PhaseLength.mayShorten(cell) ? ", or less for a design with short compaction cycles" : "")
           : "for the samples of its tails");
     }
     String until = StudyPlan.ownPhase(configuration).map(own -> "until " + own.until() + "; timeout ").orElse("");
@@ -415,7 +432,7 @@ public final class PlanText {
 
   private static String sourceOfBaseRate(PlannedCell cell) {
     return CommonRate.SATURATION.in(cell.configuration())
-        ? "the saturation throughput of the " + (cell.script().startsPrepared() ? "slowest" : "first") + " design"
+        ? "the saturation throughput of the slowest design"
         : "the closed-loop throughput of the first design, or in turns of the slowest";
   }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.LiveFigures;
 import org.rumbench.harness.cell.RunningCell;
+import org.rumbench.harness.cell.TimeForecast;
 
 /// A cell that a thread of [ConcurrentCells] runs. It keeps the cell's output until the run comes to it, so the
 /// terminal shows one cell after another. Any thread.
@@ -28,6 +29,8 @@ final class QueuedCell implements RunningCell {
   private final BlockingQueue<Output> outputs = new LinkedBlockingQueue<>();
   private final CompletableFuture<Integer> exit = new CompletableFuture<>();
   private volatile @Nullable RunningCell started;
+  private volatile LiveFigures latest = LiveFigures.begin(TimeForecast.START);
+  private volatile double baseRate;
 
   QueuedCell(CellRequest request) {
     this.request = request;
@@ -42,9 +45,27 @@ final class QueuedCell implements RunningCell {
     started = cell;
   }
 
-  /// Keeps the output of the started cell until it ends, and returns its exit status.
-  int follow(RunningCell cell) throws IOException, InterruptedException {
-    return cell.run(line -> outputs.add(new Progress(line)), figures -> outputs.add(new Figures(figures)));
+  /// Keeps the output of the started cell until it ends, and returns its exit status. `onChosen` runs once, when the
+  /// cell has chosen a base rate.
+  int follow(RunningCell cell, Runnable onChosen) throws IOException, InterruptedException {
+    return cell.run(line -> outputs.add(new Progress(line)), figures -> {
+      latest = figures;
+      if (baseRate == 0 && figures.baseRate() > 0) {
+        baseRate = figures.baseRate();
+        onChosen.run();
+      }
+      repeatFigures();
+    });
+  }
+
+  /// Wakes the thread that waits in [#run], even before the cell has started.
+  void repeatFigures() {
+    outputs.add(new Figures(latest));
+  }
+
+  /// The base rate that it has chosen; 0 until then.
+  double baseRate() {
+    return baseRate;
   }
 
   /// Completes with the exit status, or with the exception of the thread that ran the cell.

@@ -10,6 +10,7 @@ import org.rumbench.analysis.answer.ValueTable;
 import org.rumbench.analysis.answer.ValueTable.Column;
 import org.rumbench.analysis.answer.ValueTable.Field;
 import org.rumbench.analysis.answer.ValueTable.Row;
+import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.OfferedRate;
 import org.rumbench.analysis.verdict.Obstacle;
@@ -19,8 +20,8 @@ import org.rumbench.analysis.warning.Warning;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.result.RunRecord;
 
-/// Joins the two parts of a quickstart into the one table that ends it in the terminal. That table has the measured
-/// tails if they can be ranked, and otherwise the simulated ones.
+/// Joins the two parts of a quickstart into the one table that ends it in the terminal. That table has the simulated
+/// tails, unless an older quickstart has measured ones that can be ranked.
 final class QuickstartTable {
   private static final int MOST_SENTENCES = 4;
   private static final Field NOT_SIMULATED = new Field(List.of(), "not simulated");
@@ -30,9 +31,13 @@ final class QuickstartTable {
   /// The simulation must have a table.
   static RunAnswer answer(AnsweredRun run, TailSimulation simulation) {
     RunRecord record = run.completed().record();
+    if (run.stored().hasOnlySimulatedTails()) {
+      return withSimulatedTails(run.answer(), simulation, "The tails assume");
+    }
     return ranksTails(record, run.answer().table())
         ? withMeasuredTails(run.answer(), simulation)
-        : withSimulatedTails(WhatIf.answer(withoutTails(record, run.answer().table()), run.studies()), simulation);
+        : withSimulatedTails(WhatIf.answer(withoutTails(record, run.answer().table()), run.studies()), simulation,
+            "Measured tails cannot be ranked. Modelled ones assume");
   }
 
   /// The conditions that both parts share. A quickstart with another workload has no simulation.
@@ -66,20 +71,22 @@ final class QuickstartTable {
         table.withNotes(notes), measured.warnings(), measured.metrics(), null, null);
   }
 
-  private static RunAnswer withSimulatedTails(RunAnswer measured, TailSimulation simulation) {
+  /// The note on the tails begins with `lead`.
+  private static RunAnswer withSimulatedTails(RunAnswer measured, TailSimulation simulation, String lead) {
     ValueTable counts = measured.table();
     ValueTable tails = simulation.table();
     List<Column> headings = joined(headings(counts, "measured"), headings(tails, "modelled"));
-    List<String> notes = notes(counts,
-        "Measured tails cannot be ranked.",
-        "Modelled ones assume cloud disks at " + TailSimulation.rate(tails.rivals().run()) + ", not your disk.");
+    List<String> notes =
+        notes(counts, lead + " cloud disks at " + TailSimulation.rate(tails.rivals().run()) + ", not your disk.");
     ValueTable table = new ValueTable(counts.rivals(), joined(counts.metrics(), tails.metrics()), counts.orientation(),
         headings, counts.rows().stream().map(row -> withTails(row, tails)).toList(), notes, "");
     List<String> ofTails = isFinished(simulation)
         ? simulation.sentences().stream().limit(1).toList()
         : simulation.sentences();
     List<Warning> warnings = joined(measured.warnings(), simulation.warnings());
-    return new RunAnswer(measured.findings(), sentences(measured, ofTails, warnings), measured.details(), table,
+    // The notes of the table say enough on where the counts come from.
+    String details = measured.details().replace(Ageings.sentence(counts.rivals().run()).strip(), "").strip();
+    return new RunAnswer(measured.findings(), sentences(measured, ofTails, warnings), details, table,
         warnings, measured.metrics(), null, null);
   }
 

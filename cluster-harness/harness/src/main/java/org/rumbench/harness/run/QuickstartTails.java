@@ -2,70 +2,89 @@ package org.rumbench.harness.run;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.rumbench.analysis.answer.Unfinished;
+import org.rumbench.analysis.compare.RunComparison;
 import org.rumbench.analysis.text.ShellWords;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.engines.Plugins;
+import org.rumbench.harness.plan.experiment.ExperimentReader;
+import org.rumbench.harness.plan.experiment.YamlValue;
+import org.rumbench.harness.plan.method.MethodKeys;
+import org.rumbench.harness.plan.method.PhaseLength;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.harness.plan.planner.PlannedRun;
 import org.rumbench.result.AbandonedRun;
 import org.rumbench.result.Directories;
 import org.rumbench.result.PendingRun;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
 
-/// Plans the simulation that follows the built-in quickstart: a second run, inside the directory of the measured one.
+/// The simulation that gives the built-in quickstart its tails: a second run, inside the directory of the measured one.
 ///
-/// @param given   its `--set` arguments
-/// @param leftOut the measured designs that cannot be simulated
-public record QuickstartTails(ExperimentPlan plan, Map<String, String> given, List<String> leftOut) {
+/// @param given its `--set` arguments
+public record QuickstartTails(ExperimentPlan plan, Map<String, String> given) {
   /// The experiment that it follows.
   public static final String QUICKSTART = "quickstart";
-  static final String EXPERIMENT = "quickstart-tails";
 
+  static final String EXPERIMENT = "quickstart-tails";
+  /// What the plan of the measured run says of it.
+  static final String LINE =
+      "simulation: the read tails on busy cloud disks, after the measurement; --no-simulation measures them instead";
+
+  private static final String RUN = "./rumbench run ";
   private static final String DESIGNS = "engines";
   private static final String SEED = "workload.seed";
   /// With any other setting, the simulation would not have the user's conditions.
   private static final Set<String> FREE_KEYS = Set.of(DESIGNS, SEED, Plugins.PATH);
+  /// What the measured run has in place of the quickstart's own settings.
+  private static final Map<String, String> MEASURED = Map.of(MethodKeys.PREPARED.name(), "on", "floor", "false");
 
-  /// Whether a new run of this experiment with these `--set` arguments has a simulation.
-  static boolean follows(String experiment, Map<String, String> given) {
-    return experiment.equals(QUICKSTART) && given.keySet().stream().map(KeyNames::keyOf).allMatch(FREE_KEYS::contains);
+  /// Whether a run with these `--set` arguments has the conditions of the simulation.
+  static boolean suits(Map<String, String> given) {
+    return given.keySet().stream().map(KeyNames::keyOf).allMatch(FREE_KEYS::contains);
   }
 
-  /// Empty if none of the measured designs can be simulated. `experiments` is the directory of the built-in ones.
-  public static Optional<QuickstartTails> of(Path experiments, ExperimentPlan measured) {
-    List<String> leftOut =
-        measured.designs().stream().filter(design -> Engines.named(design, measured.base()).isOutside()).toList();
-    List<String> designs = new ArrayList<>(measured.designs());
-    designs.removeAll(leftOut);
-    if (designs.isEmpty()) {
+  /// The measured part of a `quickstart`, which leaves its tails to the simulation. Empty if that cannot have the run's
+  /// settings or one of its designs.
+  public static Optional<PlannedRun> measuredPart(PlannedRun quickstart) {
+    ExperimentPlan plan = quickstart.plan();
+    if (!suits(quickstart.given()) || !canSimulate(plan)) {
       return Optional.empty();
     }
-    Map<String, String> given = Map.of(DESIGNS, String.join(",", designs), SEED, measured.base().text(SEED));
-    return Optional.of(
-        new QuickstartTails(PlannedRun.of(EXPERIMENT, experiments, given).plan(), new TreeMap<>(given), leftOut));
+    YamlValue document = plan.experiment().document().mapEntries((field, value) -> switch (field) {
+      case "settings" -> withoutLatency(value).withTexts(MEASURED);
+      case "phases" -> value.withItems(value.list().subList(0, 1));
+      default -> value;
+    });
+    return Optional.of(PlannedRun.of(ExperimentReader.read(document, _ -> {}), quickstart.given()));
   }
 
-  /// What the plan of a quickstart says if it has no design that can be simulated.
-  static String noneNotice(ExperimentPlan measured) {
-    return "notice: no tails are simulated, because that is impossible for " + String.join(", ", measured.designs());
+  private static YamlValue withoutLatency(YamlValue settings) {
+    Map<String, YamlValue> leaves = ExperimentReader.leaves(settings);
+    leaves.keySet().removeIf(key -> key.equals(PhaseLength.SAMPLES.name()) || key.startsWith(Phase.RUN + "."));
+    return settings.withEntries(leaves);
   }
 
-  /// What the plan of the measured run says of it.
-  List<String> lines() {
-    List<String> lines = new ArrayList<>();
-    lines.add("simulation: the read tails on busy cloud disks, after the measurement; --no-simulation skips it");
-    leftOut.forEach(design -> lines.add("notice: the simulation leaves out " + design + ", an external engine"));
-    return lines;
+  private static boolean canSimulate(ExperimentPlan measured) {
+    return measured.designs().stream().noneMatch(design -> Engines.named(design, measured.base()).isOutside());
+  }
+
+  /// `experiments` is the directory of the built-in ones.
+  public static QuickstartTails of(Path experiments, ExperimentPlan measured) {
+    Map<String, String> given =
+        new TreeMap<>(Map.of(DESIGNS, String.join(",", measured.designs()), SEED, measured.base().text(SEED)));
+    return new QuickstartTails(PlannedRun.of(EXPERIMENT, experiments, given).plan(), given);
   }
 
   /// Records in the measured run that a simulation belongs to it, so that its answer and a resume know of one that is
@@ -75,14 +94,48 @@ public record QuickstartTails(ExperimentPlan plan, Map<String, String> given, Li
         "The simulated part of this run is in the directory " + RunStore.SIMULATION_DIRECTORY + ", once it has run.\n");
   }
 
-  /// The command that would repeat it alone.
-  String commandLine(StoredRun measured) {
-    return "./rumbench run " + EXPERIMENT + " --engines " + ShellWords.quoted(given.getOrDefault(DESIGNS, ""))
-        + " --set " + SEED + "=" + given.get(SEED) + Unfinished.pluginOptions(measured.record());
+  /// Compares two runs by `method`, and the simulations that have their tails.
+  public static RunComparison compare(
+      StoredRun base, StoredRun candidate, BiFunction<RunRecord, RunRecord, RunComparison> method) throws IOException {
+    RunComparison own = method.apply(completed(base), completed(candidate));
+    if (!base.hasOnlySimulatedTails() && !candidate.hasOnlySimulatedTails()) {
+      return own;
+    }
+    Optional<StoredRun> first = base.simulation();
+    Optional<StoredRun> second = candidate.simulation();
+    if (first.isPresent() && second.isPresent()) {
+      return own.withSimulated(method.apply(completed(first.get()), completed(second.get())));
+    }
+    List<String> tails = List.of("simulated tails");
+    List<String> missing = second.isEmpty() ? tails : List.of();
+    List<String> added = second.isEmpty() ? List.of() : tails;
+    return own.withSimulated(new RunComparison(List.of(), List.of(), List.of(), missing, added, List.of()));
   }
 
-  /// Runs it with `run`, in place of an unfinished attempt. It is too short to be worth a resume.
-  void runWith(ExperimentRun run, StoredRun measured) throws IOException, InterruptedException {
+  private static RunRecord completed(StoredRun run) {
+    return Studies.complete(run).record();
+  }
+
+  /// The command of a quickstart with the same designs and seed, and measured tails.
+  static String measuringCommand(StoredRun measured) {
+    String typed = measured.record().provenance().commandLine();
+    return (typed.startsWith(RUN + QUICKSTART) ? typed : commandLine(QUICKSTART, measured.record()))
+        + " --no-simulation";
+  }
+
+  /// The command that would repeat it alone.
+  String commandLine(StoredRun measured) {
+    return commandLine(EXPERIMENT, measured.record());
+  }
+
+  private static String commandLine(String experiment, RunRecord measured) {
+    return RUN + experiment + " --engines " + ShellWords.quoted(String.join(",", measured.experiment().designs()))
+        + " --set " + SEED + "=" + measured.provenance().configuration().get(SEED) + Unfinished.pluginOptions(measured);
+  }
+
+  /// Runs it with `run`, in place of an unfinished attempt. It is too short to be worth a resume. Returns its exit
+  /// status.
+  int runWith(ExperimentRun run, StoredRun measured) throws IOException, InterruptedException {
     Path parent = measured.directory().toRealPath();
     RunStore store = new RunStore(parent);
     UserException.require(!store.isRunning(RunStore.SIMULATION_DIRECTORY), "another process is running it");
@@ -94,6 +147,6 @@ public record QuickstartTails(ExperimentPlan plan, Map<String, String> given, Li
     }
     Path directory = parent.resolve(RunStore.SIMULATION_DIRECTORY);
     Directories.delete(directory);
-    var _ = run.run(EXPERIMENT, given, directory);
+    return run.run(EXPERIMENT, given, directory);
   }
 }

@@ -34,7 +34,7 @@ public final class Reports {
     }
     // A summary has neither histograms nor files of events.
     if (run.hasHistograms() || run.record().cells().stream().allMatch(cell -> cell.eventSums() == null)) {
-      writeEvents(run, directory);
+      replace(directory.resolve(RunStore.EVENTS_FILE), out -> DetailCsv.events(run, out));
     }
     // The page comes last, because it links only the files that exist.
     if (hasPage) {
@@ -42,16 +42,15 @@ public final class Reports {
     }
   }
 
-  /// Writes or replaces the report of a published run atomically, once its simulation has ended.
-  static void writePage(StoredRun stored, PrintStream terminal) throws IOException {
-    Path draft = stored.directory().resolve("." + RunStore.REPORT_FILE + ".draft");
+  /// Writes or replaces the percentiles and the report of a published run, once its simulation has ended.
+  static void writePage(StoredRun stored, PrintStream terminal) {
     try {
       StoredRun run = Studies.complete(stored);
-      Files.writeString(draft, ReportPage.render(run, Studies.views(run)));
-      Files.move(draft, stored.directory().resolve(RunStore.REPORT_FILE), StandardCopyOption.ATOMIC_MOVE);
+      replace(stored.directory().resolve(RunStore.PERCENTILES_FILE), out -> out.write(DetailCsv.percentiles(run)));
+      replace(stored.directory().resolve(RunStore.REPORT_FILE),
+          out -> out.write(ReportPage.render(run, Studies.views(run))));
     } catch (IOException | RuntimeException | Error e) {
       tellFailure(e, stored.directory(), terminal);
-      Files.deleteIfExists(draft);
     }
   }
 
@@ -60,13 +59,18 @@ public final class Reports {
     terminal.println("FAILED to write the report: " + reason + "; ./rumbench report regenerates it from the results");
   }
 
-  private static void writeEvents(StoredRun run, Path directory) throws IOException {
-    Path draft = directory.resolve("." + RunStore.EVENTS_FILE + ".draft");
+  private interface Content {
+    void writeTo(Writer out) throws IOException;
+  }
+
+  /// Writes a file atomically.
+  private static void replace(Path file, Content content) throws IOException {
+    Path draft = file.resolveSibling("." + file.getFileName() + ".draft");
     try {
-      try (Writer events = Files.newBufferedWriter(draft)) {
-        DetailCsv.events(run, events);
+      try (Writer out = Files.newBufferedWriter(draft)) {
+        content.writeTo(out);
       }
-      Files.move(draft, directory.resolve(RunStore.EVENTS_FILE), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(draft);
     }

@@ -5,13 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.text.PhaseNames;
 import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.LiveFigures;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.sizing.Turns;
 import org.rumbench.result.Cell;
@@ -23,12 +26,13 @@ import org.rumbench.result.Phase;
 final class RunProgress {
   private final LongSupplier nanos;
   private TimeLeft timeLeft;
+  private Map<String, String> labels = Map.of();
   private int cells;
   private String subject = "";
   private LiveFigures figures = LiveFigures.begin(TimeForecast.START);
   private boolean isBrief;
   private boolean isInCell;
-  private boolean isAgeing;
+  private @Nullable CellScript script;
   private boolean isSideBySide;
   /// By the id of each cell that runs side by side on the real clock.
   private final Map<String, Double> speedups = new HashMap<>();
@@ -47,12 +51,17 @@ final class RunProgress {
     isBrief = isOn;
   }
 
+  synchronized boolean isBrief() {
+    return isBrief;
+  }
+
   /// How the permanent lines name a cell.
   synchronized String nameOf(PlannedCell cell) {
     if (!isBrief) {
       return cell.id();
     }
     String point = Cell.pointName(cell.sweep());
+    point = labels.getOrDefault(point, point);
     return cell.design() + (point.isEmpty() ? "" : ", " + point)
         + (cell.repeat() == 1 ? "" : ", repeat " + cell.repeat());
   }
@@ -60,6 +69,11 @@ final class RunProgress {
   /// The permanent line before the phases that cells run in turns.
   synchronized String turnsHeading() {
     return isBrief ? "[all] measured alternately, so that machine noise affects all designs alike" : "[in turns]";
+  }
+
+  /// The points have these words, by name.
+  synchronized void onLabels(Map<String, String> byName) {
+    labels = Map.copyOf(byName);
   }
 
   /// The cells of these batches are going to run side by side.
@@ -87,7 +101,7 @@ final class RunProgress {
   synchronized void onCell(int number, PlannedCell cell) {
     subject = number == 0 || number > cells ? "[no-op engine]" : "[" + number + "/" + cells + "] " + cell.design();
     isInCell = true;
-    isAgeing = cell.script().agesForOthers();
+    script = cell.script();
     isSideBySide = speedups.containsKey(cell.id());
     figures = LiveFigures.begin(TimeForecast.START);
     timeLeft.onCell(number, cell);
@@ -137,9 +151,10 @@ final class RunProgress {
   }
 
   private String phase() {
-    return isAgeing && figures.phase().equals(Phase.WARM_UP)
+    Optional<CellScript> method = Optional.ofNullable(script);
+    return method.filter(CellScript::agesForOthers).isPresent() && figures.phase().equals(Phase.WARM_UP)
         ? String.format(Locale.ROOT, "ageing, %.0f %%", 100 * figures.share())
-        : PhaseNames.of(figures.phase());
+        : method.flatMap(each -> each.nameOf(figures.phase())).orElse(PhaseNames.of(figures.phase()));
   }
 
   private String rates() {

@@ -42,14 +42,22 @@ record RunStart(
   private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{7,64}");
   private static final String REPEATS = "run.repeats";
 
-  static RunStart of(Home home, String experiment, Map<String, String> given, String commandLine) {
-    return new RunStart(PlannedRun.of(experiment, home.experiments(), given), now(), commandLine, RecordedRates.NONE,
-        List.of(), null, null, QuickstartTails.follows(experiment, given));
+  /// Without `simulatesTails`, the quickstart measures its tails.
+  static RunStart of(
+      Home home, String experiment, Map<String, String> given, String commandLine, boolean simulatesTails) {
+    PlannedRun whole = PlannedRun.of(experiment, home.experiments(), given);
+    Optional<PlannedRun> part = simulatesTails && experiment.equals(QuickstartTails.QUICKSTART)
+        ? QuickstartTails.measuredPart(whole)
+        : Optional.empty();
+    return new RunStart(
+        part.orElse(whole), now(), commandLine, RecordedRates.NONE, List.of(), null, null, part.isPresent());
   }
 
-  static RunStart resume(Home home, String run, @Nullable String experiment, Map<String, String> given)
+  static RunStart resume(Home home, String run, @Nullable String named, Map<String, String> given)
       throws IOException {
     Checkpoint checkpoint = Checkpoint.find(run, home.runs());
+    // Such a run has stored its measured part, which differs from the built-in file.
+    String experiment = checkpoint.run().expectsSimulation() && QuickstartTails.QUICKSTART.equals(named) ? null : named;
     RunOrigin origin = RunOrigin.of(checkpoint.run());
     PlannedRun planned = origin.plan(home, experiment, given);
     given.forEach((key, text) -> {
@@ -87,7 +95,11 @@ record RunStart(
     }
     List<String> notices = new ArrayList<>(List.of(notice));
     exactRepeat(run.record().provenance(), home.source()).ifPresent(notices::add);
-    return new RunStart(planned, now(), commandLine, rates, notices, origin, null, false);
+    boolean hasTails = run.hasOnlySimulatedTails() && experiment == null && QuickstartTails.suits(given);
+    if (run.hasOnlySimulatedTails() && !hasTails) {
+      notices.add("notice: this rerun has no tails, since the quickstart's simulation would not have its settings");
+    }
+    return new RunStart(planned, now(), commandLine, rates, notices, origin, null, hasTails);
   }
 
   private static Optional<String> exactRepeat(Provenance recorded, Home.Source source) {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.harness.machine.Redaction;
+import org.rumbench.harness.plan.Assignment;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.Levels;
@@ -70,16 +71,18 @@ final class SetupWords {
     Map<SortedMap<String, String>, PlannedSetup> setups = new LinkedHashMap<>();
     for (PlannedCell cell : plan.cells()) {
       setups.computeIfAbsent(cell.sweep(), sweep -> new PlannedSetup(sweep, workload(cell), records(cell),
-          target(cell), settings(plan.experiment(), run.given(), cell, isOfOneWorkload)));
+          target(cell), settings(plan, run.given(), cell, isOfOneWorkload)));
     }
     return List.copyOf(setups.values());
   }
 
-  /// What the file changes of a disk's model or compresses, what the point changes, and what the user has given.
+  /// What the file changes of a disk's model, compresses or names, what the point changes, and what the user has given.
   private static List<String> settings(
-      ExperimentFile file, Map<String, String> given, PlannedCell cell, boolean isOfOneWorkload) {
+      ExperimentPlan plan, Map<String, String> given, PlannedCell cell, boolean isOfOneWorkload) {
+    ExperimentFile file = plan.experiment();
     SortedMap<String, String> changed = new TreeMap<>(file.expanded(file.settings()));
     changed.keySet().removeIf(key -> !key.startsWith("device.") && !key.endsWith(".compression"));
+    changed.putAll(ofNamedDesigns(plan, given, cell.configuration()));
     file.points().stream().filter(point -> point.name().equals(cell.sweep().get(Goal.POINT)))
         .forEach(point -> changed.putAll(file.expanded(point.settings())));
     changed.keySet().removeIf(key -> OF_SYSTEM.stream().noneMatch(key::startsWith));
@@ -91,6 +94,17 @@ final class SetupWords {
     LocalSettings local = new LocalSettings(file);
     return changed.entrySet().stream()
         .map(each -> each.getKey() + "=" + local.stored(each.getKey(), each.getValue())).toList();
+  }
+
+  /// The file's bases and options of the named designs that run.
+  private static Map<String, String> ofNamedDesigns(
+      ExperimentPlan plan, Map<String, String> given, Configuration settings) {
+    List<String> prefixes = plan.designs().stream().filter(design -> !settings.baseOf(design).equals(design))
+        .map(design -> KeyNames.ENGINE_PREFIX + design + ".").toList();
+    ExperimentFile file = plan.experiment();
+    Map<String, String> texts = file.expanded(Assignment.texts(file.assignmentsWith(given)));
+    texts.keySet().removeIf(key -> prefixes.stream().noneMatch(key::startsWith));
+    return texts;
   }
 
   static List<String> workload(PlannedCell cell) {

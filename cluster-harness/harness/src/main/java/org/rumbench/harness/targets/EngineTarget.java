@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.replica.EngineTracing;
 import org.rumbench.cluster.replica.Lanes;
+import org.rumbench.cluster.replica.Preload;
 import org.rumbench.cluster.replica.system.ThreadLanes;
 import org.rumbench.cluster.trace.ThreadTimeline;
 import org.rumbench.cluster.trace.TraceEndpoint;
@@ -292,6 +293,11 @@ public final class EngineTarget implements MeasuredTarget {
   @Override
   public void awaitCompaction() {
     Jobs.join(loop, engine.awaitIdle());
+  }
+
+  @Override
+  public void preload(Preload reads) {
+    Jobs.join(loop, environment.scheduler().submit(reads.on(engine), Priority.BACKGROUND));
   }
 
   @Override

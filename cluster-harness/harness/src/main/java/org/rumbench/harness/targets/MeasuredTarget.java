@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.node.Node;
+import org.rumbench.cluster.replica.Preload;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.result.ProcessUse;
 import org.rumbench.simulation.scenario.FaultTarget;
@@ -108,6 +109,11 @@ public interface MeasuredTarget extends AutoCloseable {
   /// The same without the flush, which an external cluster cannot leave out.
   default void awaitCompaction() {
     settle();
+  }
+
+  /// Makes reads directly on every engine, and waits for them. The workload has stopped.
+  default void preload(Preload reads) {
+    throw new UnsupportedOperationException("the engines of this target cannot be reached");
   }
 
   /// Lifts or restores the engines' rate limit for deleting obsolete files. A simulation keeps it: its waits cost

@@ -89,9 +89,10 @@ public final class SimulatedLimits {
     return share(cpuAtStartNanos, cluster.runtime().cpuNanos()) > diskShare();
   }
 
-  /// Whether it would saturate the modelled CPU or a link first.
-  public boolean isAnyBusierThanDisks() {
-    return isCpuBusierThanDisks() || share(linksAtStartNanos, cluster.network().busyNanos()) > diskShare();
+  /// For how long the busiest link or modelled CPU has been in use.
+  public double busiestNanosBesideDisks() {
+    double cpuShare = share(cpuAtStartNanos, cluster.runtime().cpuNanos());
+    return elapsedNanos() * Math.max(cpuShare, share(linksAtStartNanos, cluster.network().busyNanos()));
   }
 
   private double diskShare() {

@@ -1,6 +1,7 @@
 package org.rumbench.study.saturation;
 
 import java.util.List;
+import java.util.Set;
 import org.rumbench.harness.machine.EmulatedDisks;
 import org.rumbench.harness.targets.DiskTime;
 import org.rumbench.storage.IoPurpose;
@@ -8,16 +9,18 @@ import org.rumbench.storage.sim.SimPageCache;
 
 /// The disk time of a number of operations, by what caused it.
 ///
-/// @param writes that of logs, flushes, compaction and all else that is no read of a client
+/// @param writes that of logs, flushes, compaction and all else that is no read of a client or the harness
 record DiskWork(double operations, DiskTime gets, DiskTime scans, DiskTime writes) {
   static final DiskWork NONE = new DiskWork(0, DiskTime.NONE, DiskTime.NONE, DiskTime.NONE);
+
+  private static final Set<IoPurpose> READS = Set.of(IoPurpose.USER_READ, IoPurpose.SCAN, IoPurpose.PRELOAD);
 
   /// All that the disks have done so far, for so many operations.
   static DiskWork of(List<SimPageCache> disks, double operations) {
     return new DiskWork(operations,
         DiskTime.of(disks, purpose -> purpose == IoPurpose.USER_READ),
         DiskTime.of(disks, purpose -> purpose == IoPurpose.SCAN),
-        DiskTime.of(disks, purpose -> purpose != IoPurpose.USER_READ && purpose != IoPurpose.SCAN));
+        DiskTime.of(disks, purpose -> !READS.contains(purpose)));
   }
 
   /// The same for emulated disks, which do not know the purpose of a request.

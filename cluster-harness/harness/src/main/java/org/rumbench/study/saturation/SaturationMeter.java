@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.replica.Preload;
 import org.rumbench.harness.machine.EmulatedDisks;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
@@ -13,12 +14,12 @@ import org.rumbench.harness.plan.method.CellScript;
 import org.rumbench.harness.plan.method.CellScript.Kind;
 import org.rumbench.harness.plan.sizing.Concurrency;
 import org.rumbench.harness.plan.store.Emulation;
+import org.rumbench.harness.plan.store.MemoryBudget;
 import org.rumbench.harness.plan.store.StoreSettings;
 import org.rumbench.harness.plan.workload.PhaseWork;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.harness.plan.workload.WriteMix;
 import org.rumbench.harness.targets.DiskTime;
-import org.rumbench.result.AgedStore;
 import org.rumbench.result.BlockInterval;
 import org.rumbench.result.Phase;
 import org.rumbench.study.StudyContext;
@@ -26,6 +27,7 @@ import org.rumbench.workload.DrivenSecond;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.PhaseResult;
+import org.rumbench.workload.RecordKeys;
 
 /// Measures the saturation throughput of a cell's open loops, from the disk time of their operations.
 ///
@@ -41,6 +43,8 @@ public final class SaturationMeter {
   static final String INSERT = "insert";
   static final String UPDATE = "update";
   static final String SCAN = "scan";
+  private static final String GET = "get";
+  private static final int GAUGED_GETS = 4_000;
 
   private final StudyContext context;
   private final OperationMix mix;
@@ -99,6 +103,21 @@ public final class SaturationMeter {
     }
   }
 
+  /// Records the disk time of a get in an aged store, by which one clone can estimate the gets of other designs.
+  void recordGets(Map<String, Double> observations) {
+    RecordKeys keys = context.driver().keys();
+    long recordBytes = WorkloadSettings.workload(context.settings()).meanRecordBytes();
+    long cachedRecords = Math.min(keys.count(), MemoryBudget.bytes(context.settings()) / recordBytes);
+    int gets = (int) Math.min(GAUGED_GETS, keys.count());
+    for (long done = 0; done < cachedRecords; done += gets) {
+      context.target().preload(new Preload(keys.draw(gets), 0));
+      context.onIdle().run();
+    }
+    DiskTime before = DiskTime.of(context.target().pageCaches());
+    context.target().preload(new Preload(keys.draw(gets), 0));
+    DiskTime.of(context.target().pageCaches()).since(before).times(1.0 / gets).record(GET, observations);
+  }
+
   public void beforePhase() {
     seconds.add(total(0));
   }
@@ -120,7 +139,7 @@ public final class SaturationMeter {
     DiskWork whole = seconds.getLast().since(seconds.getFirst());
     PhaseResult.Totals totals = result.totals();
     double utilisation = whole.operations() / whole.operationsPerSecond() / result.windowSeconds();
-    boolean spansCycles = totals.acceptedWrites() >= AgedStore.SETTLED_OVERWRITES * context.cell().script().records();
+    boolean spansCycles = context.cell().script().spansCycles(totals.acceptedWrites());
     boolean keepsUp =
         utilisation <= MAX_UTILISATION && totals.answeredInWindow() >= Phase.SUSTAINED_FRACTION * totals.offered();
     return (spansCycles && keepsUp) || !hasCountedCosts(PhasePlan.named(result.phase().name()))
@@ -144,11 +163,21 @@ public final class SaturationMeter {
 
   /// The saturation throughput of a sample of the workload in this cell's design.
   double overCycles(DiskWork sample) {
-    Map<String, Map<String, Double>> byDesign = context.cell().script().store().diskTimes();
-    return overCycles(sample, byDesign.getOrDefault(context.cell().design(), Map.of()));
+    return overCycles(sample, ownAgeing());
   }
 
-  /// The saturation throughput of a sample of the workload, if its writes and scans cost what they did in an ageing,
+  private Map<String, Double> ownAgeing() {
+    return context.cell().script().store().diskTimes().getOrDefault(context.cell().design(), Map.of());
+  }
+
+  /// How many times as much a get cost in an ageing as in that of this cell's design.
+  private double factorOfGets(Map<String, Double> aged) {
+    return DiskTime.recorded(GET, ownAgeing()).filter(own -> own.busiestNanos() > 0)
+        .flatMap(own -> DiskTime.recorded(GET, aged).map(other -> other.busiestNanos() / own.busiestNanos()))
+        .orElse(1.0);
+  }
+
+  /// The saturation throughput of a sample of the workload, if its operations cost what they did in an ageing,
   /// or else in this cell's amplification phase. Every replica gets a write, but only a read quorum gets a scan.
   double overCycles(DiskWork sample, Map<String, Double> aged) {
     double writeShare = WriteMix.writeShare(mix);
@@ -163,6 +192,6 @@ public final class SaturationMeter {
             .map(insert -> insert.times(insertShare).plus(update.times(writeShare - insertShare))))
         .orElse(
             countedWrites.operations() > 0 ? countedWrites.each().writes().times(writeShare) : sample.each().writes());
-    return new DiskWork(1, sample.each().gets(), scans, writes).operationsPerSecond();
+    return new DiskWork(1, sample.each().gets().times(factorOfGets(aged)), scans, writes).operationsPerSecond();
   }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.rumbench.analysis.metric.LoadInterval;
 import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.harness.plan.CommonRate;
@@ -15,12 +14,8 @@ import org.rumbench.harness.plan.workload.WorkloadSettings;
 import org.rumbench.harness.targets.DiskTime;
 import org.rumbench.harness.targets.SimulatedLimits;
 import org.rumbench.result.BlockInterval;
-import org.rumbench.result.Cell;
-import org.rumbench.result.Mark;
-import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
-import org.rumbench.result.TimelineRow;
 import org.rumbench.study.Probe;
 import org.rumbench.study.StudyContext;
 import org.rumbench.workload.DrivenSecond;
@@ -36,7 +31,7 @@ final class SaturationProbe implements Probe {
   private final SaturationMeter meter;
   private final Map<String, Double> observations = new TreeMap<>();
   private Optional<SimulatedLimits> limits;
-  private boolean isLimitedElsewhere;
+  private int endedSteps;
   /// The steps of the preparation that had the workload's own mix.
   private DiskWork gauge = DiskWork.NONE;
 
@@ -53,29 +48,41 @@ final class SaturationProbe implements Probe {
     DiskWork work = meter.workOf(step);
     meter.afterStep(step);
     if (step.kind() == Kind.LOAD && script.pausesLoad()) {
-      observe(Saturation.OF_LOAD, work.operationsPerSecond());
+      observe(Saturation.OF_LOAD, work.operationsPerSecond(), work.operations());
       if (script.agesForOthers()) {
         work.each().writes().record(SaturationMeter.INSERT, observations);
       }
     }
     if (script.agesForOthers()) {
       meter.recordCounted(observations);
+      if (++endedSteps == script.load().size() + script.warmUp().size()) {
+        meter.recordGets(observations);
+      }
     }
-    if (List.of(Kind.COUNTED, Kind.READS, Kind.SCANS).contains(step.kind()) && step.mix().equals(mix)
-        && !context.cell().phases().isEmpty()) {
+    boolean isWarm = script.startsPrepared() || List.of(Kind.COUNTED, Kind.READS, Kind.SCANS).contains(step.kind());
+    if (isWarm && step.mix().equals(mix) && !context.cell().phases().isEmpty()) {
       gauge = gauge.plus(work);
-      observations.put(CommonRate.BASE, baseRate());
+      observations.put(CommonRate.BASE, baseRate(work.operations()));
     }
+    limits = SimulatedLimits.watch(context.target());
   }
 
-  private void observe(MetricSpec metric, double operationsPerSecond) {
-    observations.put(metric.key(), operationsPerSecond);
-    isLimitedElsewhere |= limits.filter(SimulatedLimits::isAnyBusierThanDisks).isPresent();
+  /// Records a saturation throughput, or else that the disk is no limit. Returns whether it is one.
+  private boolean observe(MetricSpec metric, double operationsPerSecond, double operations) {
+    boolean isOfDisk = isLimitOfDisk(operationsPerSecond, operations);
+    observations.put(isOfDisk ? metric.key() : Saturation.unlimitedKey(metric), isOfDisk ? operationsPerSecond : 1);
+    return isOfDisk;
   }
 
-  /// That of the slowest design, whose gets are taken to cost what they do here. A rate that another cell has chosen is
+  /// Whether the modelled CPU and links could serve a rate, by their time for the `operations` since [#limits] began.
+  private boolean isLimitOfDisk(double operationsPerSecond, double operations) {
+    double nanosEach = limits.map(SimulatedLimits::busiestNanosBesideDisks).orElse(0.0) / operations;
+    return operationsPerSecond * nanosEach <= 1e9;
+  }
+
+  /// An estimate for the slowest design, which the run corrects if it was wrong. A rate that another cell has chosen is
   /// recorded too, so that a resumed run finds it.
-  private double baseRate() {
+  private double baseRate(double operations) {
     double given = context.settings().doubleOf(CommonRate.BASE);
     double slowest = script.store().diskTimes().values().stream()
         .filter(aged -> mix.scan() == 0 || DiskTime.recorded(SaturationMeter.SCAN, aged).isPresent())
@@ -83,7 +90,8 @@ final class SaturationProbe implements Probe {
         .reduce(meter.overCycles(gauge), Math::min);
     double ofCpu =
         SaturationMeter.MAX_GETS_PER_SECOND / PhaseWork.costInGets(WorkloadSettings.workload(context.settings()), mix);
-    return given > 0 ? given : CommonRate.baseOf(Math.min(slowest, ofCpu), context.settings());
+    double limit = isLimitOfDisk(slowest, operations) ? slowest : Math.min(slowest, ofCpu);
+    return given > 0 ? given : CommonRate.baseOf(limit, context.settings());
   }
 
   @Override
@@ -101,13 +109,13 @@ final class SaturationProbe implements Probe {
 
   @Override
   public void afterPhase(PhaseResult result) {
-    meter.afterPhase(result).ifPresent(this::observeRun);
+    meter.afterPhase(result).ifPresent(reading -> observeRun(reading, result.totals().started()));
   }
 
-  private void observeRun(SaturationMeter.Reading reading) {
-    observe(Saturation.OF_RUN, reading.operationsPerSecond());
+  private void observeRun(SaturationMeter.Reading reading, long operations) {
+    boolean isOfDisk = observe(Saturation.OF_RUN, reading.operationsPerSecond(), (double) operations);
     BlockInterval interval = BlockInterval.of(reading.operationsPerSecond(), reading.blocks());
-    if (interval != null) {
+    if (isOfDisk && interval != null) {
       observations.put(LoadInterval.lowOf(Saturation.OF_RUN.key()).key(), interval.low());
       observations.put(LoadInterval.highOf(Saturation.OF_RUN.key()).key(), interval.high());
     }
@@ -116,14 +124,5 @@ final class SaturationProbe implements Probe {
   @Override
   public Map<String, Double> observations() {
     return observations;
-  }
-
-  @Override
-  public Cell amend(Cell cell, List<TimelineRow> timeline) {
-    Mark mark = new Mark(MarkKind.HARNESS_LIMIT,
-        "the simulated CPU or network would saturate before the disk; use a slower disk, or the real clock");
-    return isLimitedElsewhere
-        ? cell.withMarks(Stream.concat(cell.marks().stream(), Stream.of(mark.ofStudy(Saturation.STUDY))).toList())
-        : cell;
   }
 }

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.rumbench.analysis.answer.StudyView;
+import org.rumbench.analysis.answer.TailSimulation;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.cluster.trace.CallOverlaps;
 import org.rumbench.cluster.trace.LatencyCause;
@@ -35,7 +36,7 @@ import org.rumbench.study.StudyContext;
 ///
 /// The metrics are `TIMED`, not `LATENCY`, so that an overloaded cell still shows its causes. They get no verdict.
 public final class SlowRequestStudy implements Study {
-  static final String NAME = "slow";
+  static final String NAME = TailSimulation.STUDY;
   /// Follows the name of a phase in an observation that older runs lack: their split and stalls cover every round.
   static final String OMITS_DROPPED_ROUNDS = ".omitsDroppedRounds";
   /// Fewer slow requests are too few to split.

@@ -64,7 +64,7 @@ class CellProcessTest {
     Process parent = new ProcessBuilder(command()).redirectErrorStream(true).start();
     List<ProcessHandle> measured;
     try (BufferedReader lines = parent.inputReader(StandardCharsets.UTF_8)) {
-      assertThat(lines.readLine()).as("the first line of progress").startsWith("load");
+      assertThat(lines.readLine()).as("the first line of progress").startsWith(CellMain.PHASE + "load");
       measured = parent.children().toList();
       assertThat(measured).hasSize(1);
       assertThat(measured).allMatch(ProcessHandle::isAlive);

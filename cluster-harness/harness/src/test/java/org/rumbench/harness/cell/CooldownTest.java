@@ -75,7 +75,7 @@ final class CooldownTest {
     Map<String, Long> endMillis = new HashMap<>();
 
     CellResult result = new CellRun(CellRequest.ofLine(request.toLine()),
-        line -> endMillis.put(line.strip().split("\\W", 2)[0], nowMillis.get()),
+        line -> endMillis.put(line.replace(CellMain.PHASE, "").split("\\W", 2)[0], nowMillis.get()),
         () -> nowMillis.addAndGet(10_000)).run();
 
     assertThat(endMillis.get(Phase.LOAD)).isLessThan(notBeforeMillis);

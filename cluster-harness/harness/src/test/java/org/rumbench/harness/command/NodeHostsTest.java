@@ -90,6 +90,7 @@ class NodeHostsTest {
   private List<String> command(String experiment, String out, String... settings) {
     List<String> words = TestNodes.java(Main.class.getName());
     words.addAll(experiment.equals("--resume") ? List.of("run", experiment, out) : List.of("run", experiment, "--out", out));
+    words.add("--details");
     Stream.of(settings).forEach(setting -> words.addAll(List.of("--set", setting)));
     return words;
   }
@@ -279,8 +280,9 @@ class NodeHostsTest {
   }
 
   /// Everything happens in a network namespace of the test's own, which has no way out.
+  /// Nightly, because the other tests here also run cells on remote nodes, and `NodeTlsTest` covers TLS.
   @Test
-  @Tag("deep")
+  @Tag("nightly")
   void nodesInNamespacesUseTlsAndWriteWhatLocalOnesDo() throws IOException {
     String network = """
         PATH=$PATH:/usr/sbin:/sbin

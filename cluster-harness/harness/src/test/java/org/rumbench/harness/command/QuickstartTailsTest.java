@@ -24,6 +24,7 @@ import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.planner.RunInputs;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Directories;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;
 
@@ -83,7 +84,10 @@ class QuickstartTailsTest {
     assertThat(RunStore.load(simulation()).record().provenance().configuration()).containsEntry("workload.seed", "7");
     assertThat(output(0, "verify " + run())).containsSubsequence("sound: ", "sound: ", "its simulation");
     assertThat(output(0, "compare " + run() + " " + run()))
-        .contains("Write amplification").doesNotContain("simulation");
+        .contains("Write amplification", "simulated").doesNotContain("missing");
+    assertThat(run().resolve("percentiles.csv")).content().contains("\nsimulated-tails/bitcask_r1,bitcask,,1,run,READ,");
+    assertThat(told).containsPattern("\n\\[2/2] bitcask: modelled read p99 [0-9.*]+ ms\n")
+        .contains("\n  ./rumbench run quickstart --set workload.seed=7 --no-simulation\n");
     assertThat(output(0, "run --resume " + run())).contains("is complete");
     for (String option : new String[] {"", " --summary"}) {
       Path archive = home.resolve("run.zip");
@@ -96,9 +100,11 @@ class QuickstartTailsTest {
     assertThat(output(0, "verify " + home.resolve("public.zip"))).contains("its simulation");
 
     Path again = home.resolve("again");
-    assertThat(execute("rerun " + run() + " --out " + again).text).doesNotContain("simulation", SIMULATED);
-    assertThat(again.resolve(RunStore.RECORD_FILE)).exists();
-    assertThat(again.resolve(RunStore.SIMULATION_MARKER)).doesNotExist();
+    assertThat(execute("rerun " + run() + " --out " + again).text)
+        .contains("[simulation]", "quickstart --engines leveled,bitcask --set workload.seed=7 --no-simulation");
+    Directories.delete(again.resolve(RunStore.SIMULATION_DIRECTORY));
+    assertThat(execute("compare " + run() + " " + again).text)
+        .containsIgnoringWhitespaces("missing in the candidate: simulated tails");
 
     Path record = simulation().resolve(RunStore.RECORD_FILE);
     Files.writeString(record, Files.readString(record).replace("\"1300\"", "\"1301\""));
@@ -161,7 +167,7 @@ class QuickstartTailsTest {
     assertThat(output(0, "verify " + run())).containsIgnoringCase("simulation");
     assertThat(run().resolve(RunStore.REPORT_FILE)).content().contains("simulation of the tails", "--resume");
     String record = Files.readString(run().resolve(RunStore.RECORD_FILE));
-    assertHasBothAnswers(output(0, "run --resume " + run()));
+    assertHasBothAnswers(output(0, "run quickstart --resume " + run()));
     assertThat(Files.readString(run().resolve(RunStore.RECORD_FILE)).equals(record)).isEqualTo(isMeasured);
     assertThat(output(0, "verify " + run())).doesNotContain("nfinished");
   }
@@ -171,7 +177,7 @@ class QuickstartTailsTest {
     Path tails = new Home(home).experiments().resolve("quickstart-tails.yaml");
     Files.writeString(tails, TAILS.replace("settings:\n", "settings:\n  jvm.heapMiB: 2000000000\n"));
 
-    assertThat(output(0, "run quickstart --engines bitcask --out " + run())).containsSubsequence(
+    assertThat(output(1, "run quickstart --engines bitcask --out " + run())).containsSubsequence(
         "amplification", TailSimulation.NO_RESULT, "FAILED to simulate the tails: bitcask_r1 needs", "\nreport ");
 
     Path killed = Files.createDirectory(run().resolve(".simulated-tails-1"));
@@ -188,7 +194,7 @@ class QuickstartTailsTest {
   }
 
   @Test
-  void aPluginIsSimulatedAndItsFailureThereLeavesTheMeasuredResult() throws IOException {
+  void aPluginIsSimulatedAndItsFailureThereFailsTheRunButLeavesTheMeasuredResult() throws IOException {
     String command = "run quickstart --engines leveled,faulty --plugins " + FaultyFactory.writeJar(home) + " --out ";
     Path experiments = new Home(home).experiments();
     Files.writeString(experiments.resolve("quickstart.yaml"), withFault(QUICKSTART, "CALLBACK_AFTER_KILL"));
@@ -198,7 +204,7 @@ class QuickstartTailsTest {
         .doesNotContain("failed", "not simulated");
 
     Files.writeString(experiments.resolve("quickstart-tails.yaml"), withFault(TAILS, "STOPS"));
-    assertThat(output(0, command + run()))
+    assertThat(output(1, command + run()))
         .containsSubsequence("1 of 2 cells finished, and 1 failed", " modelled\n", "\nfaulty ", " failed\n")
         .contains("The first failed cell is faulty_r1").doesNotContain("Unfinished: ", "--resume");
   }
@@ -209,10 +215,11 @@ class QuickstartTailsTest {
 
   private void assertHasBothAnswers(String told) throws IOException {
     assertThat(told).containsSubsequence("amplification", "read p99", "\nbitcask  ").containsOnlyOnce("\nbitcask  ")
-        .containsIgnoringWhitespaces("Modelled ones assume").doesNotContain("nfinished", TailSimulation.NO_RESULT);
+        .containsIgnoringWhitespaces("The tails assume").doesNotContain("nfinished", TailSimulation.NO_RESULT);
     assertThat(run().resolve(RunStore.REPORT_FILE)).content()
         .containsSubsequence(TailSimulation.MEASURED, "amplification", SIMULATED, "read p99", "bitcask")
-        .contains("Compaction has no rate limit here").doesNotContain("nfinished", TailSimulation.NO_RESULT);
+        .contains("Compaction has no rate limit here", "These times are modelled.", "Over time")
+        .doesNotContain("nfinished", TailSimulation.NO_RESULT);
   }
 
   private Path run() {

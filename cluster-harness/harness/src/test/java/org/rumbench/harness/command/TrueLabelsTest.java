@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment;
 import org.rumbench.harness.plan.catalogue.WorkloadOptions;
 import org.rumbench.harness.plan.engines.Engines;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
-import org.rumbench.harness.plan.experiment.ExperimentPoint;
 import org.rumbench.harness.plan.method.PlannedCell;
 import org.rumbench.harness.plan.planner.ExperimentPlan;
 import org.rumbench.harness.plan.workload.WorkloadSettings;
@@ -69,7 +69,7 @@ class TrueLabelsTest {
       assertThat(variedBy(plan, cell)).noneMatch(key -> key.endsWith("fieldlength"));
       assertThat(label(plan, cell)).doesNotContainPattern("\\d ?(B|KB|KiB)\\b");
     }));
-    unlessRefused(name, WorkloadOptions.ofReads("77%")).ifPresent(plan -> plan.cells().forEach(cell -> {
+    unlessRefused(name, WorkloadOptions.ofReads("77%")).ifPresent(plan -> plan.withoutAgeing().cells().forEach(cell -> {
       assertThat(workload(cell).mix().shareOf(OperationType.READ)).isCloseTo(0.77, withinPercentage(1));
       assertThat(variedBy(plan, cell)).noneMatch(key -> key.endsWith("proportion") || key.equals("workload.spec"));
       assertThat(label(plan, cell)).doesNotContain("YCSB", "% updates");
@@ -94,7 +94,8 @@ class TrueLabelsTest {
   private static Stream<String> variedBy(ExperimentPlan plan, PlannedCell cell) {
     return Stream.concat(cell.sweep().keySet().stream(), plan.experiment().points().stream()
         .filter(point -> point.name().equals(cell.sweep().get(Goal.POINT)))
-        .map(ExperimentPoint::settings).flatMap(settings -> settings.keySet().stream()));
+        .flatMap(point -> point.assignments().stream())
+        .filter(each -> each.layer() == Assignment.Layer.POINT).map(Assignment::key));
   }
 
   @ParameterizedTest
@@ -104,7 +105,7 @@ class TrueLabelsTest {
       design-map       | workload.ycsb.fieldlength=200 points=1kb           | '1 KB values' stands for
       range-crossover  | workload.ycsb.fieldlength=200 points=random-256    | 'random-256' stands for
       ycsb-suite       | workload.ycsb.readproportion=0.8 points=e          | are its own workloads
-      ycsb-suite       | workload.spec=b points=a                           | are its own workloads
+      ycsb-suite       | workload.spec=b points=a                           | a is not among the workloads
       read-cost        | memory.budgetMiB=4 points=gets-in-1-mib            | 'gets in 1 MiB of memory' stands for
       quorum-tail      | cluster.readQuorum=2 points=r1                     | 'R=1' stands for
       quorum-tail      | cluster.jitterPercent=10 points=r2,jitter          | r2 and jitter would then run the same

@@ -124,7 +124,7 @@ class WorkloadCommandTest {
       --engines levelled                       | nearest: leveled,
       quickstart --set nodes=5                 | did you mean cluster.nodes?
       quickstart --set R=1                     | did you mean cluster.readQuorum?
-      ycsb-suite --set workload.spec=b         | --set points=b
+      ycsb-suite --workload b --set points=a   | a is not among the workloads
       ycsb-suite --set run.mix=read=100        | stands for that value
       --value-bytes 2MiB                       | 1 MiB that a cluster accepts; set target=engine
       --data 20                                | add a unit, such as 20MB

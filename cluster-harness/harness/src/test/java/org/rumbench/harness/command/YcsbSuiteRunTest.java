@@ -52,7 +52,9 @@ class YcsbSuiteRunTest {
     assertThat(Files.readString(directory.resolve("figures/table.svg"))).contains("0 0 1280 720", "Simulated");
   }
 
+  /// Nightly, because `OwnSuiteTest` also runs a suite with a named design.
   @Test
+  @Tag("nightly")
   void aNamedDesignIsAColumnWithTheValuesOfItsBaseUnlessItHasOptions() throws IOException {
     Path run = directory.resolve("run");
     command("run", "../../workloads/experiments/ycsb-suite.yaml", "--out", run.toString(),

@@ -101,8 +101,10 @@ class ClonedSuiteTest {
         "Write amplification: Updates (A)",
         "Space amplification, mean (peak): Updates (A)",
         "Memory per key, B: Updates (A)",
+        "Disk reads per get or scan, at one replica: YCSB A",
         "Disk reads per get or scan, at one replica: YCSB C",
         "Disk reads per get or scan, at one replica: YCSB E (scans)",
+        "Filters probed per get: YCSB A",
         "Throughput, op/s (higher is better): Load",
         "Throughput, op/s (higher is better): YCSB A",
         "Throughput, op/s (higher is better): YCSB C",
@@ -143,12 +145,13 @@ class ClonedSuiteTest {
   }
 
   @Test
-  void aDiskThatOutrunsTheSimulatedCpuGivesNoVerdict() throws Exception {
+  void aDiskThatOutrunsTheSimulatedCpuGivesNoThroughput() throws Exception {
     RunRecord run = new SmallRuns(directory).run("ycsb-suite",
         "workload.records=4000 engines=leveled,bitcask points=load device=nvme cpu.taskMicros=10");
+    ValueTable table = RunAnswer.of(run, List.of()).table();
 
-    assertThat(RunAnswer.of(run, List.of()).table().values().filter(value -> Saturation.includes(value.metric())))
-        .hasSize(2).allMatch(Value::isUncompared);
+    assertThat(table.values()).isNotEmpty().noneMatch(value -> Saturation.includes(value.metric()));
+    assertThat(table.legend("Bold")).contains("disk is no limit");
     assertThat(new Subtitle(run).line()).startsWith("100 % inserts");
   }
 

@@ -133,8 +133,8 @@ class CommonRateTest {
     ChosenRates rates = new ChosenRates(RecordedRates.NONE);
 
     assertThat(rates.onMeasured(cells.get(0), measured.withMarks(List.of(new Mark(MarkKind.FAILED, ""))))).isEmpty();
-    assertThat(rates.onMeasured(cells.get(1), measured).orElseThrow()).contains("--set rate.base=");
-    assertThat(rates.onMeasured(cells.get(2), measured).orElseThrow()).contains("queueing inflates its tail");
+    assertThat(rates.onMeasured(cells.get(1), measured).orElseThrow().text()).contains("--set rate.base=");
+    assertThat(rates.onMeasured(cells.get(2), measured).orElseThrow().text()).contains("queueing inflates its tail");
     assertThat(rates.apply(cells.getLast()).configuration().doubleOf(CommonRate.BASE))
         .isEqualTo(CommonRate.baseOf(throughput));
   }
@@ -146,7 +146,7 @@ class CommonRateTest {
     Cell measured = RunStore.load(GoldenRun.unpack("versioning-cost", directory)).record().cells().getFirst();
 
     assertThat(CommonRate.basePhase(cell.configuration(), cell.phases()).orElseThrow().name()).isEqualTo("max");
-    assertThat(new ChosenRates(RecordedRates.NONE).onMeasured(cell, measured).orElseThrow())
+    assertThat(new ChosenRates(RecordedRates.NONE).onMeasured(cell, measured).orElseThrow().text())
         .contains("this point has rate.base=").doesNotContain("--set");
   }
 

@@ -86,9 +86,9 @@ class ExpiringValuesTest {
 
   @Test
   void thePlanSaysWhatFreesThem() throws IOException {
-    assertThat(PlanText.outline(PlanText.lines(plan(EXPERIMENT, "run.rate=100")))).contains(
+    assertThat(PlanText.outline(PlanText.lines(plan(EXPERIMENT, "run.rate=100")), false)).contains(
         "expiry: leveled and bitcask have dropExpired; the cluster purges every 1 s, with a grace period of 2 s");
-    assertThat(PlanText.outline(PlanText.lines(plan(EXPERIMENT, "target=processes"))))
+    assertThat(PlanText.outline(PlanText.lines(plan(EXPERIMENT, "target=processes")), false))
         .anyMatch(line -> line.contains("does not purge") && line.contains("no verdict"));
   }
 

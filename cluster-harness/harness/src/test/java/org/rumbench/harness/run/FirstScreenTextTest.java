@@ -107,8 +107,9 @@ class FirstScreenTextTest {
     List<String> kept = List.of("designs: leveled", "warning of the import at a: no sizes",
         "notice: not applicable at e: no scans", "notice: the memtable never fills");
 
-    assertThat(PlanText.outline(kept)).isEqualTo(kept);
-    assertThat(PlanText.outline(List.of("cells: 4, for 1 point", "order: alternately", "records at a: 10 records")))
+    assertThat(PlanText.outline(kept, false)).isEqualTo(kept);
+    assertThat(PlanText.outline(List.of("records at a: 10 records"), true)).hasSize(1);
+    assertThat(PlanText.outline(List.of("cells: 4", "order: alternately", "records at a: 10 records"), false))
         .containsExactly("order: alternately");
   }
 }

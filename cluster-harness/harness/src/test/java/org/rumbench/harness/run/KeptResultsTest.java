@@ -123,7 +123,8 @@ class KeptResultsTest {
     // A test runner may hide the class path in the manifest of a jar of its own.
     String classPath = System.getProperty("java.class.path");
     command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", classPath),
-        "-Drumbench.home=" + directory, Main.class.getName(), "run", experiment.toString(), "--out", out.toString()));
+        "-Drumbench.home=" + directory, Main.class.getName(), "run", experiment.toString(), "--out", out.toString(),
+        "--details"));
     return new ProcessBuilder(command).redirectErrorStream(true).start();
   }
 

@@ -80,7 +80,7 @@ class OrdinaryFilesTest {
     }
     List<String> plan = planWith("workload.update: whole-record, floor: false", given);
 
-    assertThat(PlanText.outline(plan)).filteredOn(line -> line.startsWith("workload: ")).singleElement()
+    assertThat(PlanText.outline(plan, false)).filteredOn(line -> line.startsWith("workload: ")).singleElement()
         .matches(line -> line.endsWith("; blind updates") == isBlind);
     assertThat(plan).anyMatch(line -> line.startsWith(isBlind ? "updates: blind" : "updates: each reads its record"));
   }

@@ -358,6 +358,9 @@ class ResumeTest {
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
         "-Drumbench.home=" + directory, Main.class.getName()));
     command.addAll(List.of(arguments));
+    if (arguments[0].equals("run")) {
+      command.add("--details");
+    }
     return new ProcessBuilder(command).redirectErrorStream(true).start();
   }
 }

@@ -104,6 +104,7 @@ class SecretsTest {
     command.addAll(JvmFlags.REQUIRED);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), "-Drumbench.home=" + directory,
         Main.class.getName(), "run", experiment.toString(), "--profile", "--out", directory.resolve("run").toString(),
+        "--details",
         "--set", bound, "--set", "token=it's " + SECRET,
         "--set", "workload.spec=" + workload, "--set", "workload.ycsb.db.passwd=" + SECRET));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

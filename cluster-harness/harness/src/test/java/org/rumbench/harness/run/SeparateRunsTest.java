@@ -50,7 +50,7 @@ class SeparateRunsTest {
 
   @Test
   void runsThatStartInOneSecondMeasureTheirOwnStores() throws Exception {
-    RunStart first = RunStart.of(home(), experiment, Map.of(BITS, "10"), "a test");
+    RunStart first = RunStart.of(home(), experiment, Map.of(BITS, "10"), "a test", true);
     RunStart second = startedWith(first, Map.of(BITS, "1"));
     Watched terminal = new Watched(AFTER_AGEING, () -> assertThat(command(quiet()).execute(second, null)).isZero());
 
@@ -106,7 +106,7 @@ class SeparateRunsTest {
   }
 
   private RunStart startedWith(RunStart other, Map<String, String> given) {
-    RunStart own = RunStart.of(home(), experiment, given, "a test");
+    RunStart own = RunStart.of(home(), experiment, given, "a test", true);
     return new RunStart(own.planned(), other.startTime(), "a test", own.rates(), List.of(), null, null, false);
   }
 

@@ -171,7 +171,7 @@ class SideBySideTest {
   @Test
   @Tag("nightly")
   void anInterruptKeepsTheStoreThatWasAgedAheadAndTheResumeTimesItsCellsAlone() throws Exception {
-    Process process = start(faulty(PREPARED, Fault.CRAWLS_ONCE));
+    Process process = start(faulty(PREPARED, Fault.CRAWLS_ONCE) + " --details");
     BufferedReader lines = process.inputReader(UTF_8);
     awaitStart(lines, "bitcask_point=ageing_r1");
     process.toHandle().destroy();
@@ -181,7 +181,7 @@ class SideBySideTest {
     assertThat(interrupted.cell("faulty_point=ageing_r1").hasMark(MarkKind.PARTIAL)).isTrue();
     assertThat(interrupted.cell("leveled_point=ageing_r1").isComplete()).isTrue();
 
-    Process resumed = start("run --resume runs/run --plugins faulty.jar --set data.dir=data");
+    Process resumed = start("run --resume runs/run --plugins faulty.jar --set data.dir=data --details");
     List<Long> processes = resumed.inputReader(UTF_8).lines().filter(line -> line.startsWith("      throughput "))
         .map(_ -> resumed.children().count()).toList();
 
@@ -199,7 +199,7 @@ class SideBySideTest {
   @Test
   @Tag("nightly")
   void aKilledRunLeavesNoProcessAndNoDataAndCanBeResumed() throws Exception {
-    Process process = start(faulty(COUNTED, Fault.CRAWLS_ONCE) + " --set load.inFlight=1");
+    Process process = start(faulty(COUNTED, Fault.CRAWLS_ONCE) + " --set load.inFlight=1 --details");
     awaitStart(process.inputReader(UTF_8), "bitcask_r1");
     List<ProcessHandle> children = process.children().toList();
     process.destroyForcibly().waitFor();

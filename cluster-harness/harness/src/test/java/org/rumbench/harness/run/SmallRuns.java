@@ -2,8 +2,8 @@ package org.rumbench.harness.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.compare.RunComparison;
 import org.rumbench.analysis.metric.MetricCatalogue;
+import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.cell.TestCellLauncher;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.result.Cell;
@@ -29,9 +30,16 @@ import tools.jackson.databind.node.ObjectNode;
 /// Runs and verifies experiments, with their cells in this JVM.
 final class SmallRuns {
   private final Path directory;
+  private final ByteArrayOutputStream told = new ByteArrayOutputStream();
+  private final CellLauncher launcher;
   private Path out;
 
   SmallRuns(Path directory) {
+    this(directory, new TestCellLauncher());
+  }
+
+  SmallRuns(Path directory, CellLauncher launcher) {
+    this.launcher = launcher;
     this.directory = directory;
     this.out = directory;
   }
@@ -42,15 +50,21 @@ final class SmallRuns {
         ? Files.writeString(directory.resolve("small.yaml"), experiment)
         : Path.of("../../workloads/experiments", experiment + ".yaml");
     out = Files.createTempDirectory(directory, "run").resolve("run");
-    PrintStream terminal = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+    told.reset();
+    PrintStream terminal = new PrintStream(told, true, StandardCharsets.UTF_8);
     Map<String, String> given = Stream.of(settings.split(" ", -1)).map(each -> each.split("=", 2))
         .collect(Collectors.toMap(each -> each[0], each -> each[1]));
     ExperimentRun command =
-        new ExperimentRun(new Home(directory), "./rumbench run small", terminal, new TestCellLauncher());
+        new ExperimentRun(new Home(directory), "./rumbench run small", terminal, launcher);
 
-    assertThat(command.run(file.toString(), given, out)).isZero();
+    assertThat(command.run(file.toString(), given, out)).as("%s", told).isZero();
     assertThat(RunChecks.verify(out)).isEmpty();
     return last().record();
+  }
+
+  /// What the last run printed.
+  String told() {
+    return told.toString(StandardCharsets.UTF_8);
   }
 
   StoredRun last() throws IOException {

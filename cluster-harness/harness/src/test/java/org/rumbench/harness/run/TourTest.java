@@ -31,7 +31,8 @@ class TourTest {
         .containsPattern("write +file reads +space\\s+amplification +per get +amplification")
         .contains("leaves out the cluster", "./rumbench run quickstart", "results show")
         .satisfies(summary -> assertThat(summary.lines()).hasSizeLessThan(30));
-    assertThat(text).contains("\n      amplification ").doesNotContain("warmUp", "_r1", "cells", "turns");
+    assertThat(text).containsPattern("\n\\[1/2] leveled: write amplification .* per get\n\\[2/2] wisckey: write ")
+        .doesNotContain("warmUp", "_r1", "cells", "turns");
     assertThat(text.substring(0, text.indexOf("\n\n")).lines()).noneMatch(line -> line.startsWith("phases"))
         .anyMatch(line -> line.startsWith("time: "));
     assertThat(text).containsOnlyOnce("leaves out the cluster").contains(" --figures ").doesNotContain("--workload");

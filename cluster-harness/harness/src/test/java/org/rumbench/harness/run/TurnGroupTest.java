@@ -200,7 +200,7 @@ class TurnGroupTest {
     command.addAll(CellProcess.REQUIRED_FLAGS);
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
         Main.class.getName(), "run", file().toString(), "--out", directory.resolve("run").toString(),
-        "--set", "max.operations=1", "--set", "run.rate=100", "--set", "run.seconds=3600"));
+        "--set", "max.operations=1", "--set", "run.rate=100", "--set", "run.seconds=3600", "--details"));
     Process parent = new ProcessBuilder(command).redirectErrorStream(true).start();
     List<ProcessHandle> children = List.of();
     try (BufferedReader lines = parent.inputReader(UTF_8)) {
@@ -232,10 +232,10 @@ class TurnGroupTest {
     PlannedCell floor = FloorCell.of(plan(Map.of("floor", "true", "max.operations", "1"))).orElseThrow();
     TurnGroup group = new TurnGroup(1, new Cooldown(System::currentTimeMillis, 0));
     List<Boolean> isFloorAlive = new ArrayList<>();
-    TurnMember floorMember = launch(floor.with(Map.of("run.seconds", "1", "rate.base", "10000")));
+    TurnMember floorMember = start(floor.with(Map.of("run.seconds", "1", "rate.base", "10000")));
     try {
       group.add(floor, floorMember);
-      TurnMember designMember = launch(design);
+      TurnMember designMember = start(design);
       group.add(design, designMember);
 
       group.run(design, (_, _, _, _) -> isFloorAlive.add(floorMember.process().handle().isAlive()));
@@ -254,10 +254,10 @@ class TurnGroupTest {
     Cooldown cooldown = new Cooldown(System::currentTimeMillis, 1_500);
     TurnGroup group = new TurnGroup(1, cooldown);
     List<Long> laterRoundMillis = new ArrayList<>();
-    TurnMember dying = launch(cells.getFirst());
+    TurnMember dying = start(cells.getFirst());
     try {
       group.add(cells.getFirst(), dying);
-      TurnMember survivor = launch(cells.getLast());
+      TurnMember survivor = start(cells.getLast());
       group.add(cells.getLast(), survivor);
       dying.process().handle().destroyForcibly();
       Waiting.until(() -> cooldown.endMillis() > 0, "the exit to be noticed");

@@ -83,7 +83,7 @@ class WholeTraceTest {
         }
       }
     });
-    run[0].setBrief(true);
+    run[0].setBrief(status != ExperimentRun.INTERRUPTED); // Only the details have the line of the load.
     assertThat(run[0].run(experiment, given(settings), out)).as(() -> bytes.toString(UTF_8)).isEqualTo(status);
     printed = bytes.toString(UTF_8).replaceAll("\\s+", " ");
     report = Files.readString(out.resolve(RunStore.REPORT_FILE));

@@ -1,14 +1,17 @@
 package org.rumbench.analysis.answer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.Intervals;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily;
 import org.rumbench.analysis.metric.MetricFamily.Trait;
+import org.rumbench.analysis.metric.Saturation;
+import org.rumbench.analysis.text.Names;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
@@ -17,6 +20,8 @@ import org.rumbench.result.Phase;
 ///
 /// @param points the designs at each point, without those that only load
 record DistinctRows(List<List<CellSummary>> points) {
+  private static final double SIZE_TOLERANCE = 0.05;
+
   /// A row: its name, and the point that has its values.
   record Pick(String name, List<CellSummary> point) {
     Pick(List<CellSummary> point) {
@@ -41,38 +46,90 @@ record DistinctRows(List<List<CellSummary>> points) {
     if (metric.family().has(Trait.FROM_AGEING) || metric.equals(Metric.MEMORY_PER_KEY)) {
       picks = updates();
     } else if (metric.family() == MetricFamily.REQUEST_READS) {
-      picks = reads();
+      picks = where(cell -> has(cell, "READ", "READ_MODIFY_WRITE", "SCAN"));
+    } else if (metric.equals(Metric.FILTERS_PROBED)) {
+      // Without many writes, a tree keeps the sorted runs that its ageing happened to leave.
+      picks = withoutChance(cell -> has(cell, "READ", "READ_MODIFY_WRITE") && writes(cell));
     } else if (metric.isLatency()) {
-      picks = where(cell -> !(writes(cell) && AgedStore.hardlyWritesInRun(cell)));
+      picks = withoutChance(cell -> !AgedStore.isAgeing(cell));
     } else {
       picks = all(metric);
     }
     return picks.isEmpty() ? all(metric) : picks;
   }
 
-  /// Each ageing stands for the updates of its clones, and the first other point that updates stands for the rest.
+  /// A clause for each kind of row that it leaves out of a table, with the reason.
+  List<String> omissions(boolean showsTails) {
+    List<Pick> ofTails = of(Metric.READ_P99);
+    List<Pick> withoutTails = where(this::dependsOnChance).stream().filter(each -> !ofTails.contains(each)).toList();
+    List<Pick> withoutWrites = where(cell -> AgedStore.isPrepared(cell) && !AgedStore.writesLikeItsAgeing(cell));
+    List<String> clauses = new ArrayList<>();
+    if (!withoutWrites.isEmpty()) {
+      clauses.add("writes and space for " + Names.list(shortNames(withoutWrites)) + " (too few writes)");
+    }
+    if (showsTails && !withoutTails.isEmpty()) {
+      clauses.add("tails for " + Names.list(shortNames(withoutTails)) + " (too few compactions)");
+    }
+    return clauses;
+  }
+
+  private List<Pick> withoutChance(Predicate<Cell> isShown) {
+    return where(isShown).stream().filter(pick -> complete(pick.point).noneMatch(this::dependsOnChance)).toList();
+  }
+
+  /// Whether the phase met only the compactions that were due where it began. That holds with few writes, and for a
+  /// phase that is too short for the intervals which the design has at another workload.
+  private boolean dependsOnChance(Cell cell) {
+    return writes(cell) && (AgedStore.hardlyWritesInRun(cell) || (isShort(cell)
+        && points.stream().flatMap(DistinctRows::complete).filter(DistinctRows::hasIntervals)
+            .anyMatch(other -> other.design().equals(cell.design()) && other.durability().equals(cell.durability()))));
+  }
+
+  private static boolean isShort(Cell cell) {
+    return Saturation.of(Metric.MAX_THROUGHPUT).of(cell).isPresent() && !hasIntervals(cell);
+  }
+
+  private static boolean hasIntervals(Cell cell) {
+    return Intervals.of(Saturation.of(Metric.MAX_THROUGHPUT), cell).isPresent();
+  }
+
+  /// An ageing stands for the clones that write as it did, and every other workload for itself.
   private List<Pick> updates() {
-    List<Pick> unsynced = where(cell -> updates(cell) && !isSynced(cell));
-    Stream<Pick> ofAgeings = where(AgedStore::isAgeing).stream().map(ageing ->
-        named(ageing, unsynced.stream().filter(clones -> startsFrom(clones, ageing)).toList()));
-    List<Pick> own = where(cell -> updates(cell) && !isSynced(cell) && !AgedStore.isPrepared(cell));
-    return Stream.of(ofAgeings, own.stream().limit(1).map(first -> named(first, own)),
-            where(cell -> updates(cell) && isSynced(cell) && !AgedStore.isPrepared(cell)).stream())
-        .flatMap(each -> each).toList();
+    List<Pick> alike = where(AgedStore::writesLikeItsAgeing);
+    Stream<Pick> ofAgeings = where(AgedStore::isAgeing).stream().map(ageing -> {
+      List<Pick> clones = alike.stream().filter(each -> startsFrom(each, ageing)).toList();
+      return clones.isEmpty() ? ageing : new Pick(named("Updates", clones), ageing.point);
+    });
+    List<Pick> own = where(cell -> !AgedStore.isPrepared(cell) && !AgedStore.isAgeing(cell));
+    return Stream.concat(ofAgeings, own.stream()).toList();
   }
 
-  private static Pick named(Pick source, List<Pick> workloads) {
-    return workloads.isEmpty() ? source : new Pick(workloads.stream()
-        .map(each -> each.name.replaceFirst("^YCSB ", ""))
-        .collect(Collectors.joining(", ", "Updates (", ")")), source.point);
+  /// The name of a load's row. It lists the workloads that had this load, unless all did.
+  String nameOfLoad(String name, List<List<CellSummary>> loads) {
+    List<Pick> workloads = where(cell -> !AgedStore.isAgeing(cell));
+    List<Pick> own = workloads.stream()
+        .filter(workload -> loads.stream().anyMatch(load -> hadLoad(workload, new Pick(load)))).toList();
+    return own.isEmpty() || own.size() == workloads.size() ? name : named(name, own);
   }
 
-  /// The gets of a workload that only reads, and the scans of each workload that has them.
-  private List<Pick> reads() {
-    List<Pick> ofGets = where(cell -> has(cell, "READ", "READ_MODIFY_WRITE"));
-    List<Pick> alone = where(cell -> has(cell, "READ") && !writes(cell));
-    Stream<Pick> ofScans = where(cell -> has(cell, "SCAN")).stream();
-    return Stream.concat((alone.isEmpty() ? ofGets : alone).stream(), ofScans).distinct().toList();
+  private static boolean hadLoad(Pick workload, Pick load) {
+    if (load.point.getFirst().isAgeing() && complete(workload.point).anyMatch(AgedStore::isPrepared)) {
+      return startsFrom(workload, load);
+    }
+    // The sizes of a workload that inserts are means over other records too.
+    return complete(workload.point).map(Cell::workload).anyMatch(own -> complete(load.point).map(Cell::workload)
+        .anyMatch(other -> own.records() == other.records()
+            && Math.abs(own.valueBytes() - other.valueBytes()) <= SIZE_TOLERANCE * other.valueBytes()));
+  }
+
+  /// Such as `Updates (A, B, F)`.
+  private static String named(String name, List<Pick> workloads) {
+    List<String> names = shortNames(workloads);
+    return name + " (" + String.join(names.stream().anyMatch(each -> each.contains(",")) ? "; " : ", ", names) + ")";
+  }
+
+  private static List<String> shortNames(List<Pick> workloads) {
+    return workloads.stream().map(each -> each.name.replaceFirst("^YCSB ", "")).toList();
   }
 
   private List<Pick> where(Predicate<Cell> isShown) {
@@ -87,16 +144,8 @@ record DistinctRows(List<List<CellSummary>> points) {
     return clones.point.stream().anyMatch(clone -> ageing.point.stream().anyMatch(clone::startsFrom));
   }
 
-  private static boolean updates(Cell cell) {
-    return has(cell, "UPDATE", "READ_MODIFY_WRITE") && !has(cell, "INSERT");
-  }
-
   private static boolean writes(Cell cell) {
     return has(cell, "UPDATE", "READ_MODIFY_WRITE", "INSERT", "DELETE");
-  }
-
-  private static boolean isSynced(Cell cell) {
-    return cell.durability().equals("SYNCED");
   }
 
   /// Whether a measured phase had one of these operations.

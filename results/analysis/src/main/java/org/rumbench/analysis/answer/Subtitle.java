@@ -102,7 +102,8 @@ public final class Subtitle {
 
   private List<String> parts(boolean namesBlindUpdates) {
     if (isOfAgeing) {
-      return List.of("100 % overwrites, unsynced, which aged the store", records(), memory(), targets());
+      return Stream.of("100 % overwrites, unsynced, which aged the store", records(), memory(), targets(), options())
+          .filter(part -> !part.isEmpty()).toList();
     }
     List<String> planned = setups.stream().map(PlannedSetup::records).distinct().toList();
     String records = planned.size() == 1 && !planned.getFirst().isEmpty() ? planned.getFirst() : records();
@@ -133,6 +134,15 @@ public final class Subtitle {
   private String settings() {
     String settings = described(PlannedSetup::settings, ", ");
     return settings.isEmpty() ? "" : "settings: " + settings;
+  }
+
+  /// The engine options that all workloads of the run have, and so their ageing too.
+  private String options() {
+    List<PlannedSetup> all = RecordedPlan.setups(run, workloadCells(run.cells()));
+    String options = all.stream().limit(1).flatMap(setup -> setup.settings().stream())
+        .filter(each -> each.startsWith("engine.") && all.stream().allMatch(setup -> setup.settings().contains(each)))
+        .collect(Collectors.joining(", "));
+    return options.isEmpty() ? "" : "settings: " + options;
   }
 
   private boolean isPlanned(Function<PlannedSetup, List<String>> clauses) {

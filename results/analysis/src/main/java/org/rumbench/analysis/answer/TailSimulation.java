@@ -31,6 +31,9 @@ public record TailSimulation(
   /// What is said of a simulation that has not started, or was killed.
   public static final String NO_RESULT = "The simulation of the tails has no result yet.";
 
+  /// The study that a quickstart without a latency phase takes from its simulation.
+  public static final String STUDY = "slow";
+
   private static final List<Metric> METRICS = List.of(Metric.READ_P99, Metric.READ_P999);
   private static final String LIMITS =
       "Compaction has no rate limit here. Larger nodes, or other assumptions about the disk, can change the tails of "

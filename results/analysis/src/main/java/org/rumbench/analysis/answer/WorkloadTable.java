@@ -50,6 +50,9 @@ final class WorkloadTable {
   private final RunRecord run;
   private final Rivals rivals;
   private final List<String> designs;
+  private final Collection<List<CellSummary>> points;
+  private final DistinctRows choice;
+  private final List<Pick> loads;
   private final List<Section> sections = new ArrayList<>();
   /// One value of each row, or half of a row, that no design has.
   private final List<Value> omitted = new ArrayList<>();
@@ -60,6 +63,9 @@ final class WorkloadTable {
     this.rivals = rivals;
     this.designs = Stream.concat(run.experiment().designs().stream(), run.cells().stream().map(Cell::design))
         .distinct().toList();
+    this.points = Groups.grouped(rivals.summaries(), CellSummary::pointName).values();
+    this.choice = new DistinctRows(points.stream().filter(point -> !isLoadAlone(point)).toList());
+    this.loads = loads();
     sections.add(new Section("Write amplification", Metric.ENGINE_WRITE));
     sections.add(new Section(
         "Space amplification, mean (peak)", "%s (%s)", List.of(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK)));
@@ -69,6 +75,9 @@ final class WorkloadTable {
     Metric reads = MetricChoice.of(run, Metric.REQUEST_FILE_READS);
     String source = MetricChoice.countsDiskReads(reads) ? "Disk" : "File";
     sections.add(new Section(source + " reads per get or scan, at one replica", reads));
+    if (named.contains(Metric.FILTERS_PROBED)) {
+      sections.add(new Section(Metric.FILTERS_PROBED.title(), Metric.FILTERS_PROBED));
+    }
     if (run.experiment().showsTimings()) {
       sections.add(new Section("Throughput, op/s (higher is better)", MetricChoice.of(run, Metric.MAX_THROUGHPUT)));
       sections.add(new Section("Read latency p99 / p99.9, ms", "%s / %s", List.of(Metric.READ_P99, Metric.READ_P999)));
@@ -101,6 +110,10 @@ final class WorkloadTable {
     return MetricChoice.onlyLoads(cell);
   }
 
+  private static boolean isLoadAlone(List<CellSummary> point) {
+    return point.stream().anyMatch(each -> isLoadAlone(each.shown()));
+  }
+
   /// The metric, and those that stand for it in the row of the load or at a point with another method.
   static Set<Metric> withLoad(Metric metric) {
     Metric plain = ofClosedLoop(metric);
@@ -125,50 +138,68 @@ final class WorkloadTable {
   ValueTable table(RunRecord workloads) {
     List<Row> rows = sections.stream().flatMap(section -> rows(section).stream()).toList();
     List<Column> columns = designs.stream().map(design -> new Column(design, "")).toList();
-    ValueTable table =
-        new ValueTable(rivals, metrics(), Orientation.DESIGNS_ACROSS, columns, rows, List.of(omissions(omitted)), "");
+    List<String> unpicked =
+        run.experiment().hasDistinctRows() ? choice.omissions(run.experiment().showsTimings()) : List.of();
+    List<String> notes = List.of(omissions(omitted, unpicked));
+    ValueTable table = new ValueTable(rivals, metrics(), Orientation.DESIGNS_ACROSS, columns, rows, notes, "");
     return table.withNotes(TableNotes.ofWorkloads(table, workloads));
+  }
+
+  /// Whether it has a row for the tails of a cell's point, or of every point.
+  boolean showsTails(Cell cell) {
+    return !run.experiment().hasDistinctRows()
+        || choice.of(Metric.READ_P99).stream().anyMatch(pick -> pick.point().getFirst().sweep().equals(cell.sweep()));
   }
 
   /// The note on the rows of one metric that are not shown; may be empty. Call it once.
   String omissionsOf(Metric metric) {
     sections.stream().filter(section -> section.metrics.contains(metric)).forEach(this::rows);
-    return omissions(omitted.stream().filter(value -> value.metric().equals(metric)).toList());
+    return omissions(omitted.stream().filter(value -> value.metric().equals(metric)).toList(), List.of());
   }
 
   /// Such as `Not shown: write amplification for YCSB C (no writes).`
-  private static String omissions(List<Value> omitted) {
-    List<String> clauses = Groups.grouped(omitted, value -> value.metric() + value.verdict()).values().stream()
+  private static String omissions(List<Value> omitted, List<String> otherClauses) {
+    Stream<String> ofValues = Groups.grouped(omitted, value -> value.metric() + value.verdict()).values().stream()
         .map(same -> "%s for %s (%s)".formatted(Headlines.noun(same.getFirst().metric()),
-            Names.list(same.stream().map(Value::point).toList()), same.getFirst().verdict()))
-        .toList();
+            Names.list(same.stream().map(Value::point).toList()), same.getFirst().verdict()));
+    List<String> clauses = Stream.concat(ofValues, otherClauses.stream()).toList();
     return clauses.isEmpty() ? "" : "Not shown: " + String.join("; ", clauses) + ".";
   }
 
   private List<Row> rows(Section section) {
     List<Metric> metrics = section.metrics.stream().map(WorkloadTable::ofClosedLoop).toList();
     List<Metric> ofLoad = metrics.stream().filter(OF_LOAD::containsKey).map(OF_LOAD::get).toList();
-    Collection<List<CellSummary>> points = Groups.grouped(rivals.summaries(), CellSummary::pointName).values();
-    Map<Boolean, List<List<CellSummary>>> byLoad = points.stream()
-        .collect(Collectors.partitioningBy(point -> point.stream().anyMatch(each -> isLoadAlone(each.shown()))));
-    DistinctRows choice = new DistinctRows(byLoad.getOrDefault(false, List.of()));
     Metric first = metrics.getFirst();
     List<Pick> picks = run.experiment().hasDistinctRows() ? choice.of(first) : choice.all(first);
-    boolean hasLoad = !byLoad.getOrDefault(true, List.of()).isEmpty();
     List<Row> rows = new ArrayList<>();
     for (List<CellSummary> point : points) {
-      if (byLoad.getOrDefault(true, List.of()).contains(point)) {
-        row(section, new Pick(point), atPoint(point, ofLoad)).ifPresent(rows::add);
-      } else if (!hasLoad && point.getFirst().isAgeing()) {
-        // A prepared store was loaded before it was aged, but the throughput of one node is not the cluster's.
-        List<Metric> shown =
-            atPoint(point, ofLoad).stream().filter(each -> !each.equals(Metric.LOAD_THROUGHPUT)).toList();
-        row(section, new Pick(LOAD, point), shown).ifPresent(rows::add);
-      }
+      // A prepared store was loaded before it was aged, but the throughput of one node is not the cluster's.
+      List<Metric> shown = atPoint(point, ofLoad).stream()
+          .filter(each -> !point.getFirst().isAgeing() || !each.equals(Metric.LOAD_THROUGHPUT)).toList();
+      loads.stream().filter(load -> load.point().equals(point))
+          .forEach(load -> row(section, load, shown).ifPresent(rows::add));
       picks.stream().filter(pick -> pick.point().equals(point))
           .forEach(pick -> row(section, pick, atPoint(pick.point(), metrics)).ifPresent(rows::add));
     }
     return rows;
+  }
+
+  /// The points that only load, or else the ageings. Simulated ageings of equal records have equal loads, and share a
+  /// row.
+  private List<Pick> loads() {
+    List<List<CellSummary>> alone = points.stream().filter(WorkloadTable::isLoadAlone).toList();
+    if (!alone.isEmpty()) {
+      return alone.stream()
+          .map(point -> new Pick(choice.nameOfLoad(point.getFirst().pointName(), List.of(point)), point)).toList();
+    }
+    List<List<CellSummary>> ageings = points.stream().filter(point -> point.getFirst().isAgeing()).toList();
+    return Groups.grouped(ageings, WorkloadTable::writesOfLoad).values().stream()
+        .map(equal -> new Pick(choice.nameOfLoad(LOAD, equal), equal.getFirst())).toList();
+  }
+
+  private static String writesOfLoad(List<CellSummary> point) {
+    return point.stream().map(each -> each.design() + " " + each.median(Metric.ENGINE_WRITE_LOAD)).sorted()
+        .collect(Collectors.joining(" "));
   }
 
   /// Points may differ in their method for the throughput.

@@ -61,4 +61,9 @@ public record FigureChange(
       return words;
     }
   }
+
+  /// The same change at another point.
+  FigureChange at(SortedMap<String, String> point) {
+    return new FigureChange(design, point, metric, base, candidate, ratio, interval, verdict, note);
+  }
 }

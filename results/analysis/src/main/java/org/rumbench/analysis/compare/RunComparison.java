@@ -3,7 +3,10 @@ package org.rumbench.analysis.compare;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.compare.FigureChange.Verdict;
@@ -11,6 +14,7 @@ import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.verdict.ComparedMetrics;
 import org.rumbench.analysis.verdict.MethodPart;
 import org.rumbench.result.Direction;
+import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
 
 /// How the metrics of each design and sweep point changed between two runs. `docs/internals/statistics.md` has the rules.
@@ -41,6 +45,19 @@ public record RunComparison(
     missing = List.copyOf(missing);
     added = List.copyOf(added);
     changes = List.copyOf(changes);
+  }
+
+  /// This comparison of two quickstarts, with that of their simulations at a point of its own.
+  public RunComparison withSimulated(RunComparison simulated) {
+    SortedMap<String, String> point = new TreeMap<>(Map.of(Goal.POINT, "simulated"));
+    return new RunComparison(joined(differences, simulated.differences),
+        joined(changedDefaults, simulated.changedDefaults), joined(losses, simulated.losses),
+        joined(missing, simulated.missing), joined(added, simulated.added),
+        joined(changes, simulated.changes.stream().map(change -> change.at(point)).toList()));
+  }
+
+  private static <T> List<T> joined(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
   }
 
   /// Compares the headline, goal and study metrics of a run with those of an earlier one.

@@ -11,6 +11,7 @@ import org.rumbench.analysis.compare.FigurePair.Basis;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.Repeats;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.analysis.metric.Warnings;
 import org.rumbench.analysis.statistics.SamplePair;
 import org.rumbench.analysis.verdict.MethodPart;
@@ -47,7 +48,7 @@ record SampleSelection(PointPair point, Metric metric) {
       return Optional.of(pair(all, Basis.ZERO, ""));
     }
     String refusal = all.isEmpty()
-        ? "the base has no value"
+        ? "the base has no value" + (Saturation.isUnlimited(metric, point.base().shown()) ? ": disk is no limit" : "")
         : point.isOfTwoTimes() ? "only one run is simulated" : otherRate();
     refusal = ReplayedParts.areUnequal(point.base(), point.candidate()) ? ReplayedParts.UNEQUAL : refusal;
     if (!refusal.isEmpty()) {

@@ -15,6 +15,7 @@ import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Phase;
 import org.rumbench.result.PhaseTurns;
+import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 
 /// Latency distributions and events as tables for other tools.
@@ -27,21 +28,35 @@ public final class DetailCsv {
 
   /// A row for each percentile of each histogram that has ten samples beyond it, and one for the maximum. A cell
   /// that ran side by side has none. `latencyNanos` includes the `disturbedRounds`; `keptLatencyNanos` is without them,
-  /// as in the tables, and empty where that is not known.
+  /// as in the tables, and empty where that is not known. A quickstart's simulated latency phase follows.
   public static String percentiles(StoredRun run) throws IOException {
     StringBuilder csv = new StringBuilder(
         CELL_COLUMNS + "operation,kind,count,percentile,latencyNanos,disturbedRounds,keptLatencyNanos\n");
     for (Cell cell : run.record().cells()) {
-      for (Phase phase : cell.ranSideBySide() ? List.<Phase>of() : cell.phases()) {
-        for (LatencySummary latency : phase.latencies().stream().filter(each -> each.count() > 0).toList()) {
-          appendRows(csv, cell, phase, latency, run.histogram(latency));
-        }
+      appendPhases(csv, "", run, cell, cell.ranSideBySide() ? List.of() : cell.phases());
+    }
+    StoredRun simulated = run.simulatedTails().orElse(null);
+    if (simulated != null && simulated.hasHistograms()) {
+      for (Cell cell : simulated.record().cells()) {
+        List<Phase> phases = cell.phase(Phase.RUN).stream().toList();
+        appendPhases(csv, RunStore.SIMULATION_DIRECTORY + "/", simulated, cell, phases);
       }
     }
     return csv.toString();
   }
 
-  private static void appendRows(StringBuilder csv, Cell cell, Phase phase, LatencySummary latency, Histogram all) {
+  /// `folder` precedes the id of the cell.
+  private static void appendPhases(StringBuilder csv, String folder, StoredRun run, Cell cell, List<Phase> phases)
+      throws IOException {
+    for (Phase phase : phases) {
+      for (LatencySummary latency : phase.latencies().stream().filter(each -> each.count() > 0).toList()) {
+        appendRows(csv, folder, cell, phase, latency, run.histogram(latency));
+      }
+    }
+  }
+
+  private static void appendRows(
+      StringBuilder csv, String folder, Cell cell, Phase phase, LatencySummary latency, Histogram all) {
     int dropped = phase.turns() == null ? 0 : phase.turns().droppedRounds().size();
     Optional<PhaseTurns> turns = Optional.ofNullable(phase.turns()).filter(_ -> latency.kind() == LatencyKind.RESPONSE);
     Optional<Histogram> kept =
@@ -51,8 +66,8 @@ public final class DetailCsv {
         Optional<Long> keptNanos = kept.filter(each -> supports(each.getTotalCount(), percentile))
             .map(each -> each.getValueAtPercentile(percentile))
             .or(() -> turns.flatMap(each -> storedNanos(each, latency.operation(), percentile)));
-        csv.append(row(cell, phase.name(), latency.operation(), latency.kind(), latency.count(), percentile,
-            all.getValueAtPercentile(percentile), dropped, keptNanos.orElse(null)));
+        csv.append(folder).append(row(cell, phase.name(), latency.operation(), latency.kind(), latency.count(),
+            percentile, all.getValueAtPercentile(percentile), dropped, keptNanos.orElse(null)));
       }
     }
   }

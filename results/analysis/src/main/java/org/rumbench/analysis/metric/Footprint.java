@@ -9,6 +9,7 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.text.Groups;
 import org.rumbench.analysis.text.Units;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Amplification;
@@ -78,6 +79,14 @@ public final class Footprint {
     return summary.source(Metric.MEMORY_PER_KEY).measured().stream().filter(cell -> bytesPerKey(cell).isPresent())
         .anyMatch(cell -> cell.hasMark(MarkKind.OWN_COUNTERS) || cachesItsTree(summary.baseDesign())
             || !hasWholeIndex(cell));
+  }
+
+  /// Whether every design with a complete cell is an LSM tree, as its flushes of memtables show.
+  public static boolean areAllTrees(RunRecord run) {
+    List<Cell> complete = run.cells().stream().filter(Cell::isComplete).toList();
+    return Groups.grouped(complete, Cell::design).values().stream().allMatch(cells -> cells.stream()
+        .flatMap(cell -> cell.ledger().stream()).flatMap(section -> section.rows().stream())
+        .anyMatch(row -> row.purpose().equals("FLUSH") && row.writtenIssuedBytes() > 0));
   }
 
   /// Whether a design is known to read its tree of keys through the cache.

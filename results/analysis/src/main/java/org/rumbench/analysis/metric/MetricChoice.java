@@ -43,7 +43,8 @@ public final class MetricChoice {
       return usual;
     }
     Ageings ageings = Ageings.of(run);
-    boolean isKnown = cells.stream().anyMatch(cell -> saturation.of(ageings.source(saturation, cell)).isPresent());
+    boolean isKnown = cells.stream().map(cell -> ageings.source(saturation, cell))
+        .anyMatch(cell -> saturation.of(cell).isPresent() || Saturation.isUnlimited(saturation, cell));
     return isKnown ? saturation : usual;
   }
 

@@ -1,9 +1,11 @@
 package org.rumbench.analysis.metric;
 
 import java.util.Map;
+import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
+import org.rumbench.result.StudyResult;
 
 /// The throughput at which a simulated disk would be fully busy. Where cells have it, it stands for that of a closed
 /// loop.
@@ -27,6 +29,17 @@ public final class Saturation {
   /// Whether a metric is one of the two.
   public static boolean includes(Metric metric) {
     return BY_CLOSED_LOOP.containsValue(metric.spec());
+  }
+
+  /// The observation that a cell has in place of one of the two if the CPU or the network would saturate first.
+  public static String unlimitedKey(MetricSpec metric) {
+    return metric.key() + "-unlimited";
+  }
+
+  /// Whether a metric is one of the two, and the cell has no value of it because its disk is no limit.
+  public static boolean isUnlimited(Metric metric, Cell cell) {
+    StudyResult result = cell.studyResults().get(STUDY);
+    return includes(metric) && result != null && result.observations().containsKey(unlimitedKey(metric.spec()));
   }
 
   /// The saturation throughput that stands for a metric; any other metric itself.

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.metric.CellSummary;
 import org.rumbench.analysis.metric.Metric;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.result.RunRecord;
 
 /// Whom the first screen holds each design against: its baseline, or else the other designs at its point. The points
@@ -91,7 +92,10 @@ public final class Rivals {
 
   /// Where a value stands among its rivals.
   public Placing placing(Metric metric, CellSummary own) {
-    return Placing.of(verdicts(metric, own), hasBaselines());
+    // A rival whose disk is no limit has no value, but is faster than all that have one.
+    boolean isBeaten = !hasBaselines() && summaries.stream()
+        .anyMatch(other -> isRival(own, other) && Saturation.isUnlimited(metric, other.source(metric).shown()));
+    return isBeaten ? Placing.NONE : Placing.of(verdicts(metric, own), hasBaselines());
   }
 
   public boolean hasBaselines() {

@@ -12,10 +12,13 @@ public enum Absence {
   FEW_SAMPLES("few samples", true),
   FEW_WRITES("too few writes", true),
   NOT_COUNTED("not counted", true),
+  /// The modelled CPU or network would saturate before the disk, and their costs are the same for all designs.
+  NO_DISK_LIMIT("disk is no limit", true),
   /// The index shares the cache with the values, so the memory per key would leave it out.
   CACHED_TREE("tree is cached", true),
   /// The ageing of a prepared store has the value, or the cells that start from that store have it.
   ELSEWHERE("prepared store", false),
+  NO_FILTERS("no filters", true),
   NO_READS("no reads", false),
   NO_GETS("no gets", false),
   NO_SCANS("no scans", false),

@@ -4,11 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.rumbench.analysis.metric.Ageings;
 import org.rumbench.analysis.metric.CellSummary;
+import org.rumbench.analysis.metric.FileReads;
 import org.rumbench.analysis.metric.Metric;
 import org.rumbench.analysis.metric.MetricFamily.Trait;
 import org.rumbench.analysis.metric.OfferedRate;
-import org.rumbench.analysis.metric.Ageings;
+import org.rumbench.analysis.metric.Saturation;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
@@ -27,6 +29,9 @@ public final class MissingValue {
     if (!cell.isComplete()) {
       Absence ofEnded = cell.hasMark(MarkKind.FAILED) ? Absence.FAILED : Absence.STOPPED;
       return cell.hasMark(MarkKind.NOT_APPLICABLE) ? Absence.CANNOT_RUN : ofEnded;
+    }
+    if (Saturation.isUnlimited(metric, cell)) {
+      return Absence.NO_DISK_LIMIT;
     }
     if (Ageings.isMeasuredElsewhere(metric, cell)) {
       return Absence.ELSEWHERE;
@@ -59,6 +64,8 @@ public final class MissingValue {
     }
     Absence ofReads = switch (metric.family()) {
       case GET_READS, GET_BYTES -> lacks(cell, List.of("READ", "READ_MODIFY_WRITE")) ? Absence.NO_GETS : null;
+      case FILTER_PROBES -> lacks(cell, List.of("READ", "READ_MODIFY_WRITE")) ? Absence.NO_GETS
+          : FileReads.areDescribed(cell) ? Absence.NO_FILTERS : null;
       case SCAN_READS, SCAN_BYTES -> lacks(cell, List.of("SCAN")) ? Absence.NO_SCANS : null;
       case REQUEST_READS, REQUEST_BYTES -> lacks(cell, OperationGroup.READS.operations()) ? Absence.NO_READS : null;
       default -> null;

@@ -28,6 +28,7 @@ import org.rumbench.cluster.node.ChangeTracker;
 import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeMetrics;
+import org.rumbench.cluster.replica.Preload;
 import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
@@ -398,6 +399,11 @@ public final class EmbeddedCluster implements AutoCloseable {
   /// Returns when the background work that the writes so far have started has ended.
   public void awaitIdle() {
     onAll(Replica::awaitIdle);
+  }
+
+  /// Returns when every running node has made these reads.
+  public void preload(Preload reads) {
+    onAll(replica -> replica.preload(reads));
   }
 
   /// See [Replica#setDeletionsLimited]; for the nodes that run now.

@@ -165,7 +165,7 @@ public final class Settings {
           .onlyIf(settings -> Share.of(settings).isPart(), "there is only one driver"),
       decimal(CommonRate.BASE, "0",
           "rate in op/s that commonShare refers to; 0: the closed-loop throughput of the first design, or in turns "
-              + "of the slowest, rounded"),
+              + "of the slowest, rounded; with saturation, the saturation throughput of the slowest"),
       positive("run.repeats", 1, "times each design is measured, in rotated order")
           .atMost(1_000).perRun("use repeats"),
       CommonRate.FORECAST,

@@ -1,6 +1,7 @@
 package org.rumbench.harness.plan.check;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.PhasePlan;
@@ -14,7 +15,7 @@ public final class Comparisons {
   private Comparisons() {}
 
   public static void check(ExperimentFile experiment, List<String> designs, List<PlannedPoint> swept) {
-    List<String> known = experiment.designs().isEmpty() ? designs : experiment.designs();
+    List<String> known = Stream.concat(experiment.designs().stream(), designs.stream()).distinct().toList();
     List<String> points = experiment.sweep().size() == 1
         ? swept.stream().flatMap(point -> point.label().values().stream()).toList()
         : experiment.points().stream().map(ExperimentPoint::name).toList();

@@ -177,6 +177,12 @@ public record ExperimentFile(
         against, goals, figures, answer, lines, document);
   }
 
+  /// The experiment with other points, and the question that they answer. Its document stays as it was written.
+  public ExperimentFile withPoints(List<ExperimentPoint> others, String otherQuestion) {
+    return new ExperimentFile(path, name, otherQuestion, description, designs, assignments, phases, sweep, aliases,
+        others, against, goals, figures, answer, lines, document);
+  }
+
   /// The designs that are skipped if they are not installed.
   public List<String> optionalDesigns() {
     return document.get("optional").texts();

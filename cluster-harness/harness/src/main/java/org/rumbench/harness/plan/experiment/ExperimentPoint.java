@@ -28,6 +28,11 @@ public record ExperimentPoint(
     return named.isEmpty() ? maxRepeats > 0 : named.contains(name);
   }
 
+  /// The same point with other settings, and another limit on its repeats.
+  public ExperimentPoint with(List<Assignment> settings, int repeats) {
+    return new ExperimentPoint(name, designs, phases, settings, repeats, isOptional, slowest);
+  }
+
   /// Its settings, key to value.
   public SortedMap<String, String> settings() {
     return Assignment.texts(assignments);

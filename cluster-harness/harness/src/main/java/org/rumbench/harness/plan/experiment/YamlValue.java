@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +121,13 @@ public record YamlValue(
 
   public YamlValue withEntries(Map<String, YamlValue> others) {
     return new YamlValue(file, line, field, null, null, others);
+  }
+
+  /// This map with these texts, in place of its own entries of those names.
+  public YamlValue withTexts(Map<String, String> texts) {
+    Map<String, YamlValue> all = new LinkedHashMap<>(map());
+    new TreeMap<>(texts).forEach((key, text) -> all.put(key, get(key).withText(text)));
+    return withEntries(all);
   }
 
   /// The map with `change` applied to each entry.

@@ -1,9 +1,7 @@
 package org.rumbench.harness.plan.planner;
 
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.check.WorkloadWords;
@@ -33,8 +31,8 @@ public final class AdHocExperiment {
 
   private static ExperimentFile basedOn(
       String name, Map<String, String> settings, Path directory, Map<String, String> given) {
-    YamlValue root = with(PlannedRun.find(name, directory, given).document(), Map.of("group", NAME))
-        .mapEntries((field, value) -> field.equals("settings") ? with(value, settings) : value);
+    YamlValue root = PlannedRun.find(name, directory, given).document().withTexts(Map.of("group", NAME))
+        .mapEntries((field, value) -> field.equals("settings") ? value.withTexts(settings) : value);
     return ExperimentReader.read(root, _ -> {});
   }
 
@@ -46,16 +44,10 @@ public final class AdHocExperiment {
     WorkloadSpec spec = WorkloadSettings.workload(plan.base());
     String name = !plan.experiment().sweep().isEmpty() ? "sweep"
         : WorkloadWords.isYcsb(plan.base()) ? "ycsb-" + spec.name() : "workload";
-    YamlValue root = with(plan.experiment().document(), Map.of("name", name, "question", question(plan, spec)));
+    YamlValue root = plan.experiment().document().withTexts(Map.of("name", name, "question", question(plan, spec)));
     ExperimentFile titled = ExperimentReader.read(root, _ -> {}).withAgainst(plan.experiment().against())
         .withSweep(plan.experiment().sweep());
     return plan.with(titled, plan.notices());
-  }
-
-  private static YamlValue with(YamlValue map, Map<String, String> texts) {
-    Map<String, YamlValue> entries = new LinkedHashMap<>(map.map());
-    new TreeMap<>(texts).forEach((key, text) -> entries.put(key, map.get(key).withText(text)));
-    return map.withEntries(entries);
   }
 
   private static String question(ExperimentPlan plan, WorkloadSpec spec) {

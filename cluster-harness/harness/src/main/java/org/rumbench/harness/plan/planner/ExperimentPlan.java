@@ -48,11 +48,15 @@ public record ExperimentPlan(
     return of(experiment, given, factories, spec -> WorkloadSettings.read(experiment.path(), spec));
   }
 
-  /// The same, with `reader` as the source of each `workload.spec`.
+  /// The same, with `files` as the source of each `workload.spec`.
   static ExperimentPlan of(
-      ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories,
-      Function<String, Map<String, String>> reader) {
+      ExperimentFile file, Map<String, String> arguments, List<EngineFactory> factories,
+      Function<String, Map<String, String>> files) {
     try {
+      SuiteWorkloads suite = SuiteWorkloads.of(file, arguments, files);
+      ExperimentFile experiment = suite.experiment();
+      Map<String, String> given = suite.given();
+      Function<String, Map<String, String>> reader = spec -> files.apply(suite.paths().getOrDefault(spec, spec));
       ExperimentPlan plan = planned(experiment, given, factories, reader, Optional.empty());
       ExperimentFile rebased = OwnBaseline.of(plan, factories).orElse(experiment);
       Optional<String> own = OwnBaseline.onlyDesign(plan, factories).filter(_ -> !given.containsKey("engines"));

@@ -23,7 +23,8 @@ public record PlannedRun(ExperimentPlan plan, Map<String, String> given, Map<Str
         : of(find(nameOrPath, directory, given), given);
   }
 
-  static PlannedRun of(ExperimentFile file, Map<String, String> given) {
+  /// Plans an experiment that has been read.
+  public static PlannedRun of(ExperimentFile file, Map<String, String> given) {
     return of(file, given, spec -> WorkloadSettings.read(file.path(), spec));
   }
 

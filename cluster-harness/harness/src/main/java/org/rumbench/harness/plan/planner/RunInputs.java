@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.system.UserText;
@@ -19,6 +21,7 @@ import org.rumbench.harness.plan.KeyNames;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.catalogue.LocalSettings;
 import org.rumbench.harness.plan.catalogue.RetiredSettings;
+import org.rumbench.harness.plan.catalogue.RunOption;
 import org.rumbench.harness.plan.experiment.ExperimentFile;
 import org.rumbench.harness.plan.experiment.ExperimentReader;
 import org.rumbench.harness.plan.experiment.YamlDocument;
@@ -40,6 +43,8 @@ public final class RunInputs {
   /// What a bare number meant in the stored bounds of older releases, by metric.
   private static final Map<String, String> BARE_UNITS =
       Map.of("memory-peak", "B", "read-p999", "ns", "write-p999", "ns", "response-p999", "ns", "open-time", "ns");
+  /// The argument that lists several workloads. Their files are stored, so a path only names one.
+  private static final String WORKLOADS = CommandSweep.keyOf(RunOption.WORKLOAD.word());
   private static final long MAX_BYTES = 16 << 20;
 
   private final YamlValue root;
@@ -56,7 +61,10 @@ public final class RunInputs {
     fields.put("build", build);
     fields.put("experiment", experiment(run, local));
     Map<String, String> set = normalized(run.given());
-    set.replaceAll(local::stored);
+    // The configuration of a suite has no single workload from which the name could be restored.
+    Set<String> named =
+        run.plan().experiment().hasDistinctRows() ? Set.of(WORKLOADS, WorkloadSettings.SPEC) : Set.of(WORKLOADS);
+    set.replaceAll((key, text) -> named.contains(key) ? namesOf(text) : local.stored(key, text));
     fields.put("set", set);
     fields.put("workloads", workloads(run, local));
     fields.put("traces", run.plan().cells().stream()
@@ -82,8 +90,13 @@ public final class RunInputs {
     return workloads;
   }
 
-  private static String nameOf(String spec) {
+  /// A workload file without its absolute directory.
+  static String nameOf(String spec) {
     return spec.replaceFirst("^/(.*/)?", ".../");
+  }
+
+  private static String namesOf(String specs) {
+    return KeyNames.listed(specs).stream().map(RunInputs::nameOf).collect(Collectors.joining(","));
   }
 
   private static String dump(Object tree) {
@@ -150,10 +163,16 @@ public final class RunInputs {
     LocalSettings local = new LocalSettings(source);
     ExperimentFile file =
         own != null ? own : ExperimentReader.read(local.restoredExperiment(given, recorded), _ -> {});
-    Map<String, String> set = texts(root.get("set"), (key, text) -> local.restored(key, text, given, recorded));
+    Map<String, String> set = texts(root.get("set"),
+        (key, text) -> key.equals(WORKLOADS) ? text : local.restored(key, text, given, recorded));
+    if (given.containsKey(WORKLOADS) || given.containsKey(WorkloadSettings.SPEC)) {
+      set.keySet().removeAll(Set.of(WORKLOADS, WorkloadSettings.SPEC));
+    }
     set.putAll(given);
     Function<String, Map<String, String>> reader = spec -> {
-      if (spec.equals(given.get(WorkloadSettings.SPEC)) || (own != null && !set.containsKey(WorkloadSettings.SPEC))) {
+      boolean isGiven = spec.equals(given.get(WorkloadSettings.SPEC))
+          || KeyNames.listed(given.getOrDefault(WORKLOADS, "")).contains(spec);
+      if (isGiven || (own != null && !set.containsKey(WorkloadSettings.SPEC) && !set.containsKey(WORKLOADS))) {
         return WorkloadSettings.read(file.path(), spec);
       }
       YamlValue workload = root.get("workloads").get(nameOf(spec));

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.harness.plan.Configuration;
@@ -49,7 +50,7 @@ public final class WorkloadSettings {
   public static final Key<String> ZIPF = Key.text("workload.zipf", "-",
       "draw true Zipf keys with this exponent, from 0 (uniform) to 2; '-': the workload's own distribution");
 
-  private static final String UPDATE = "workload.update";
+  public static final String UPDATE = "workload.update";
   private static final String WRITE_ALL_FIELDS = KeyNames.YCSB_PREFIX + "writeallfields";
   /// The only property that names a file of the workload. It is read with the workload file, before any setting.
   private static final String HISTOGRAM = KeyNames.YCSB_PREFIX + "fieldlengthhistogram";
@@ -123,6 +124,12 @@ public final class WorkloadSettings {
     }
     updateMode(texts).ifPresent(mode -> all.putIfAbsent(UPDATE, mode));
     return all;
+  }
+
+  /// The value of [#UPDATE] that the properties of a workload file ask for, if they do.
+  public static Optional<String> updateModeOfFile(Map<String, String> properties) {
+    return updateMode(properties.entrySet().stream()
+        .collect(Collectors.toMap(each -> KeyNames.YCSB_PREFIX + each.getKey(), Map.Entry::getValue)));
   }
 
   /// What `writeallfields` asks for. The parser refuses its other values.

@@ -30,15 +30,15 @@ class SuitePointsTest {
   }
 
   @Test
-  void anotherWorkloadIsRefusedWithTheCommandThatSimulatesIt() {
-    Map<String, String> given = new TreeMap<>(Map.of("workload.spec", "c"));
+  void anotherMixAtAPointIsRefusedWithTheCommandThatSimulatesIt() {
+    Map<String, String> given = new TreeMap<>(Map.of("workload.ycsb.readproportion", "0.8", "points", "e"));
     Map<String, String> model = new TreeMap<>(Map.of("cpu.taskMicros", "1", "device", "cloud",
         "device.directReads", "true", "device.scaleBurst", "true"));
     String options = model.entrySet().stream().map(each -> " --set " + each).collect(Collectors.joining());
 
     assertThatThrownBy(() -> plan("ycsb-suite", given))
-        .hasMessageContaining("--set points=c")
         .hasMessageEndingWith("./rumbench run --set target=simulated" + options);
+    given.remove("points");
     given.putAll(model);
     given.put("target", "simulated");
     assertThat(plan("quickstart", given).cells()).isNotEmpty();
