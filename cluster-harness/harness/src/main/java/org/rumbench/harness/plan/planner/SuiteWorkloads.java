@@ -94,14 +94,15 @@ record SuiteWorkloads(ExperimentFile experiment, Map<String, String> given, Map<
         && experiment.points().stream().allMatch(point -> point.settings().containsKey(WorkloadSettings.SPEC));
   }
 
-  /// Whether the arguments leave nothing of a workload's own mix, and choose no points.
+  /// Whether the arguments leave nothing of a workload's own mix, and choose no other points in its place.
   private static boolean givesWholeMix(Map<String, String> given) {
     double shares = given.entrySet().stream()
         .filter(each -> WorkloadSettings.operationOf(KeyNames.keyOf(each.getKey())).isPresent())
         .map(Map.Entry::getValue).filter(text -> text.matches("[0-9]*\\.?[0-9]+"))
         .mapToDouble(Double::parseDouble).sum();
     boolean isSwept = given.containsKey(CommandSweep.keyOf(RunOption.READS.word()));
-    return (isSwept || Math.abs(shares - 1) < 1e-9) && !given.containsKey(KeyNames.POINTS);
+    boolean allowsMix = KeyNames.listed(given.getOrDefault(KeyNames.POINTS, MIX)).contains(MIX);
+    return (isSwept || Math.abs(shares - 1) < 1e-9) && allowsMix;
   }
 
   private static String checked(String workload) {

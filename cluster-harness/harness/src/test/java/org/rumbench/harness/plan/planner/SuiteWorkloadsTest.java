@@ -81,6 +81,7 @@ class SuiteWorkloadsTest {
 
     assertThat(points(mix)).containsExactly("ageing", "mix");
     assertThat(WorkloadSettings.workload(cellAt(mix, "mix").configuration()).mix().read()).isEqualTo(0.8);
+    assertThat(points(mix.with(Map.of("points", "mix")))).containsExactly("ageing", "mix");
     assertThat(points(plan(RunOption.VALUE_BYTES.settings("4000"))))
         .containsExactly("ageing", "a", "b", "c", "d", "e", "f");
   }
