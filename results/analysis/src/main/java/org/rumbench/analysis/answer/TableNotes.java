@@ -36,17 +36,7 @@ final class TableNotes {
   /// For a [DesignTable].
   static List<String> ofDesigns(ValueTable table) {
     RunRecord run = table.rivals().run();
-    return Stream.of(general(run, table), blindUpdates(run).stream().toList(), unlimited(run, table))
-        .flatMap(List::stream).toList();
-  }
-
-  /// The reason for a column of throughput that no design has.
-  private static List<String> unlimited(RunRecord run, ValueTable table) {
-    boolean isUnlimited = Stream.of(Metric.MAX_THROUGHPUT, Metric.LOAD_THROUGHPUT).map(Saturation::of)
-        .anyMatch(metric -> run.cells().stream().anyMatch(cell -> Saturation.isUnlimited(metric, cell)));
-    return isUnlimited && table.metrics().stream().noneMatch(Saturation::includes)
-        ? List.of("There is no throughput, because the disk is no limit.")
-        : List.of();
+    return Stream.concat(general(run, table).stream(), blindUpdates(run).stream()).toList();
   }
 
   /// For a [WorkloadTable]. `workloads` is its run without the points that only load.
@@ -120,7 +110,8 @@ final class TableNotes {
     if (metrics.stream().anyMatch(Saturation::includes)) {
       notes.add("Throughput is the rate that keeps the disk busy.");
     }
-    if (run.cells().stream().anyMatch(cell -> Saturation.isUnlimited(Saturation.of(Metric.MAX_THROUGHPUT), cell))) {
+    if (Stream.of(Metric.MAX_THROUGHPUT, Metric.LOAD_THROUGHPUT).map(Saturation::of)
+        .anyMatch(metric -> run.cells().stream().anyMatch(cell -> Saturation.isUnlimited(metric, cell)))) {
       notes.add("Where the disk is no limit, no throughput is given: only the real clock can show that of the CPU.");
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
