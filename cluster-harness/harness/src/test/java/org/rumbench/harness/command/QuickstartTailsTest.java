@@ -85,7 +85,8 @@ class QuickstartTailsTest {
     assertThat(output(0, "verify " + run())).containsSubsequence("sound: ", "sound: ", "its simulation");
     assertThat(output(0, "compare " + run() + " " + run()))
         .contains("Write amplification", "simulated").doesNotContain("missing");
-    assertThat(run().resolve("percentiles.csv")).content().contains("\nsimulated-tails/bitcask_r1,bitcask,,1,run,READ,");
+    assertThat(run().resolve("percentiles.csv")).content()
+        .contains("\nsimulated-tails/bitcask_r1,bitcask,,1,run,READ,");
     assertThat(told).containsPattern("\n\\[2/2] bitcask: modelled read p99 [0-9.*]+ ms\n")
         .contains("\n  ./rumbench run quickstart --set workload.seed=7 --no-simulation\n");
     assertThat(output(0, "run --resume " + run())).contains("is complete");
